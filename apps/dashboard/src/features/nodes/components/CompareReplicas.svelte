@@ -73,7 +73,7 @@
           </tbody>
         </table>
         {#if result.verdict === 'different'}
-          {#each differenceAdvice(cluster.hasStore) as advice (advice)}
+          {#each differenceAdvice(cluster.hasStore === true) as advice (advice)}
             <p>
               {#each advice.split('`') as part, at (at)}
                 {#if at % 2 === 1}<code>{part}</code>{:else}{part}{/if}

@@ -7,7 +7,9 @@ import { Dashboard } from '../support/dashboard.js';
 import { ownPrograms } from '../support/own-programs.js';
 import { pageTest as test } from '../support/page-test.js';
 
-/** Holds an offline command or a node at its start, while a file has the name of its step or its id. */
+/**
+ * Holds an offline command or a node at its start, while a file has the name of its step or its id.
+ */
 const gate = `
 import { existsSync } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';

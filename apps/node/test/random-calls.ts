@@ -98,7 +98,8 @@ function callsUnder(prefix: string): Omit<RandomCall, 'name'>[] {
 }
 
 /**
- * Makes random calls on three new keys without awaiting their writes, and compares their results with a Map.
+ * Makes random calls on three new keys without awaiting their writes, and compares their results
+ * with a Map.
  * @param random returns a number from 0 to below 1
  * @param pause may let time pass between two calls
  * @returns the first difference, and the errors of the failed calls that the client may retry

@@ -37,7 +37,8 @@ export class RemoteCluster {
   ) {}
 
   /**
-   * Starts with the first of these addresses whose node has a cluster, or else with the first that responds.
+   * Starts with the first of these addresses whose node has a cluster, or else with the first that
+   * responds.
    * @throws SupervisorError of the first address if none does
    */
   static async atAnyOf(addresses: readonly URL[], token: ClientToken): Promise<RemoteCluster> {

@@ -212,7 +212,10 @@ function checkRequest(request: HttpRequest): void {
   checkNames('a request', request, requestFields);
 }
 
-/** A member with the status that it reports itself and the URL at which it has responded, or with the reason why there is none. */
+/**
+ * A member with the status that it reports itself and the URL at which it has responded, or with
+ * the reason why there is none.
+ */
 export type MemberStatus = { readonly member: Member } & (
   | { readonly status: NodeStatus; readonly url: string }
   | { readonly error: QuorateError }

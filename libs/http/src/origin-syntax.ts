@@ -5,7 +5,10 @@ export function withoutFinalDot(host: string): string {
   return host.replace(/\.$/, '');
 }
 
-/** An origin as browsers send it: in lower case, without a default port or a final slash. null for any other URL. */
+/**
+ * An origin as browsers send it: in lower case, without a default port or a final slash. null for
+ * any other URL.
+ */
 export function originIn(text: string): string | null {
   if (!URL.canParse(text)) return null;
   const { href, origin } = new URL(text);

@@ -12,7 +12,10 @@ export interface Config extends NodeConfig, ServerConfig {
   readonly memory: MemoryPlan;
   /** The option `limits`, which only an embedded node has. */
   readonly prefixLimits?: ReadonlyMap<string, LimitSize>;
-  /** Whether the node is one of the local cluster, whose supervisor sets the list of initial members. */
+  /**
+   * Whether the node is one of the local cluster, whose supervisor sets the list of initial
+   * members.
+   */
   readonly isSupervised: boolean;
   /** Whether clients may open channels. */
   readonly channels: boolean;

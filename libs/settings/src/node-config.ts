@@ -13,7 +13,10 @@ import { volumeDirOf } from './volume-dir.js';
 export interface NodeConfig {
   readonly id: string;
   readonly raft: PeerEndpoint;
-  /** A node that is `alone` is a cluster by itself, and opens no port for peers. In `memory`, it also has no volume. */
+  /**
+   * A node that is `alone` is a cluster by itself, and opens no port for peers. In `memory`, it
+   * also has no volume.
+   */
   readonly placement: 'cluster' | 'alone' | 'memory';
   readonly volumeDir: string;
   /** Only an application's volume records its purpose, because only there a node can run alone. */
@@ -33,7 +36,10 @@ export interface NodeConfig {
   readonly warnings: readonly string[];
 }
 
-/** PEM files: a node's certificate, its private key, and the authority that signs the certificates of all nodes. */
+/**
+ * PEM files: a node's certificate, its private key, and the authority that signs the certificates
+ * of all nodes.
+ */
 type TlsFiles = Readonly<Record<'cert' | 'key' | 'ca', string>>;
 
 /**

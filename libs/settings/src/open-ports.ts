@@ -4,9 +4,11 @@ import type { NodeConfig } from './node-config.js';
 import type { ServerConfig } from './server-config.js';
 
 /**
- * Not a part of `readConfig`, because `restore` and `recover` read the same variables, and open no port. Failing the start, unlike
- * rejecting requests, stops a rolling upgrade at its first node, while the others keep the quorum.
- * @throws ConfigError for each port that would be open to anyone on the network, without the operator's consent
+ * Not a part of `readConfig`, because `restore` and `recover` read the same variables, and open no
+ * port. Failing the start, unlike rejecting requests, stops a rolling upgrade at its first node,
+ * while the others keep the quorum.
+ * @throws ConfigError for each port that would be open to anyone on the network, without the
+ * operator's consent
  */
 export function checkPorts(config: NodeConfig & ServerConfig): void {
   const faults = [...openHttpPortFault(config), ...openPeerPortFault(config)];

@@ -39,7 +39,9 @@ export function parseFile(text: string): string {
   return path;
 }
 
-/** Returns the text unchanged, because an existing volume may have its quotes or spaces in its name. */
+/**
+ * Returns the text unchanged, because an existing volume may have its quotes or spaces in its name.
+ */
 export function parseDirectory(text: string): string {
   check(
     unquoted(text) !== '',

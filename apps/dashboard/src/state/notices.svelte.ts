@@ -1,7 +1,10 @@
 import type { Problem } from '../api/failure.js';
 import { tabStorage } from '../api/storage.js';
 
-/** A notice disappears after this time, ms. Failures and interruptions stay until they are dismissed. */
+/**
+ * A notice disappears after this time, ms. Failures and interruptions stay until they are
+ * dismissed.
+ */
 const visibleMs = 8_000;
 /** Notices shown at most; the oldest are removed. */
 const maxNotices = 4;

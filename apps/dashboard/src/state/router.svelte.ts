@@ -49,7 +49,9 @@ export class Router {
     this.#known = this.window.location.hash;
   }
 
-  /** Asks `mayLeave` before the page follows another address, until the returned function is called. */
+  /**
+   * Asks `mayLeave` before the page follows another address, until the returned function is called.
+   */
   guard(mayLeave: () => boolean): () => void {
     this.#mayLeave = mayLeave;
     return () => (this.#mayLeave = null);

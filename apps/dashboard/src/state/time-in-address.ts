@@ -26,7 +26,9 @@ export class TimeInAddress {
     readonly range: TimeRange,
   ) {}
 
-  /** Moves the playhead to the time in the address. A time before the page's history leads to live. */
+  /**
+   * Moves the playhead to the time in the address. A time before the page's history leads to live.
+   */
   read(): void {
     const { t, from, to } = this.router.params;
     if (t === undefined || t === this.#written) return;

@@ -22,7 +22,10 @@ export function addressOf({ id }: Exercise, packed: string | null = null): strin
   return `?lab=${id}${packed === null ? '' : `#/cluster?work=${packed}`}`;
 }
 
-/** A link is only a starting point. The first edit makes a stored copy, which the address then names. */
+/**
+ * A link is only a starting point. The first edit makes a stored copy, which the address then
+ * names.
+ */
 const addressOfCopy = (exercise: Exercise, copy: string | null) =>
   addressOf(exercise) + (copy === null ? '' : `&copy=${encodeURIComponent(copy)}`);
 

@@ -8,7 +8,9 @@ import { loadFromTab, saveInTab } from './tab-storage.js';
 /** A run returns at most this long after its last action, ms: a replay of a night without input would take too long. */
 const maxIdleMs = 120_000;
 
-/** A tab keeps the visitor's own run, and beside it a numbered copy of each link that they change. */
+/**
+ * A tab keeps the visitor's own run, and beside it a numbered copy of each link that they change.
+ */
 export type Slot = 'own' | number;
 
 export interface Pace {

@@ -4,7 +4,9 @@ import { isOutage, nodesOf } from '@quorate/client/internals';
 /** After one call of such a kind, its repetitions change nothing, so they need no order. */
 export type Repeatable = 'add' | 'get' | 'cancel' | 'retry' | 'remove';
 
-/** The latest calls on a job, which have one kind. Each promise says whether an outage ended them. */
+/**
+ * The latest calls on a job, which have one kind. Each promise says whether an outage ended them.
+ */
 interface Latest {
   readonly kind: Repeatable | null;
   readonly first: Promise<boolean>;

@@ -4,14 +4,16 @@ import { must } from '../error.js';
 /** You can pass this whole object as the options of a read or a write. */
 export interface HeldLock {
   /**
-   * Aborts in three cases: before the lease can expire, when the call's own `signal` aborts, and when the lock is released. The work
-   * must then stop.
+   * Aborts in three cases: before the lease can expire, when the call's own `signal` aborts, and
+   * when the lock is released. The work must then stop.
    * At the release, the reason has the code `aborted`.
    */
   readonly signal: AbortSignal;
   /** The fencing token. Each later holder has a higher one. */
   readonly token: number;
-  /** As an option of a write, or a condition of a transaction: this grant must still hold the lock. */
+  /**
+   * As an option of a write, or a condition of a transaction: this grant must still hold the lock.
+   */
   readonly fence: Fence;
 }
 
@@ -63,7 +65,9 @@ export class LockHandle implements AcquiredLock {
     return (this.#released ??= this.#release({ error }));
   }
 
-  /** The caller of an earlier `release` gets its error, so the end of the block does not repeat it. */
+  /**
+   * The caller of an earlier `release` gets its error, so the end of the block does not repeat it.
+   */
   [Symbol.asyncDispose](): Promise<void> {
     return this.#released?.catch(() => undefined) ?? this.release();
   }

@@ -74,7 +74,9 @@ export class LockRequest implements LeasedRequest {
     return { signal: this.#control.signal, token, fence: { lock: this.name, token } };
   }
 
-  /** Rejects with `lock-lost` if the grant was lost or, unless the work has failed, may have been. */
+  /**
+   * Rejects with `lock-lost` if the grant was lost or, unless the work has failed, may have been.
+   */
   async release(failure?: WorkFailure): Promise<void> {
     if (this.loss === null) {
       // The signal ends the work, but the next holder must still see the writes that it has begun.

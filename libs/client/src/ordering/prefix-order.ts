@@ -40,7 +40,9 @@ export class PrefixOrder {
     if (this.#removals.size === 0) this.#lengths.clear();
   }
 
-  /** The latest open removal that covers a key or a prefix. It waits for all other such removals. */
+  /**
+   * The latest open removal that covers a key or a prefix. It waits for all other such removals.
+   */
   removalOf(key: string): Turn | undefined {
     let latest: Turn | undefined;
     for (const length of this.#lengths) {

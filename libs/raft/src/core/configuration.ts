@@ -118,7 +118,9 @@ export function firstClusterOf(
   return recovery?.from ?? (restored === undefined ? clusterId : null);
 }
 
-/** What a restore or recovery records as `formerMembers`. A repeated one keeps those of the first. */
+/**
+ * What a restore or recovery records as `formerMembers`. A repeated one keeps those of the first.
+ */
 export function formerMembersOf({
   members,
   formerMembers,

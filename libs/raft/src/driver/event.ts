@@ -91,7 +91,9 @@ export type RunnerEvent =
       readonly before: string;
       readonly address: string;
     }
-  /** The cluster has enabled these features permanently. A program that lacks one cannot run in it. */
+  /**
+   * The cluster has enabled these features permanently. A program that lacks one cannot run in it.
+   */
   | { readonly type: 'features-enabled'; readonly features: readonly string[] }
   /** This blank node now belongs to the cluster of a leader or candidate that has contacted it. */
   | { readonly type: 'adopted'; readonly clusterId: string }

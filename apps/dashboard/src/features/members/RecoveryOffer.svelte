@@ -3,7 +3,10 @@
   import ActionButton from '../../ui/ActionButton.svelte';
   import { recoverId } from './recovery-actions.js';
 
-  /** While the quorum is lost: Recover, or the steps of a repair if the page cannot recover this cluster. */
+  /**
+   * While the quorum is lost: Recover, or the steps of a repair if the page cannot recover this
+   * cluster.
+   */
   const actions = useActions();
   const overlay = useOverlay();
   const playhead = usePlayhead();

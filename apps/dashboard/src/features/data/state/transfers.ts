@@ -19,7 +19,9 @@ const clientOf = ({ address: { url } }: Source, others: readonly string[] = []) 
   connect([url, ...others], { ...clientOptions(url), discover: false });
 const fileName = (type: string) => `quorate-${new Date().toISOString().slice(0, 19)}.${type}`;
 
-/** A client that moves to another member if its node fails, so that a long job survives a failover. */
+/**
+ * A client that moves to another member if its node fails, so that a long job survives a failover.
+ */
 function clusterClientOf(source: Source, cluster: Cluster) {
   const { nodes } = cluster.present;
   const own = nodes.find(({ id }) => id === source.address.id);

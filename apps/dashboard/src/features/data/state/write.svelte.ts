@@ -109,7 +109,9 @@ export class Write {
     [this.index, this.isInDoubt, this.isUndoable] = [index, false, before !== 'any'];
   }
 
-  /** The expiry that the write has kept, from the node that has applied it; undefined if unknown. */
+  /**
+   * The expiry that the write has kept, from the node that has applied it; undefined if unknown.
+   */
   async #expiryAfter(index: number): Promise<Expiry | undefined> {
     const present = await this.readPresent(this.operation.key, 'local').catch(() => null);
     return present?.index === index ? present.expiry : undefined;

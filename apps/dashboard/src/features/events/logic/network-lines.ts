@@ -96,7 +96,9 @@ function connectionChanges(
 const endsOf = (links: readonly LinkDirection[]): string[] =>
   [...new Set(links.flatMap(({ from, to }) => [from, to]))].sort(byId);
 
-/** null unless exactly one node is an end of all the links. A node that has died reports nothing. */
+/**
+ * null unless exactly one node is an end of all the links. A node that has died reports nothing.
+ */
 function aroundOneNode(
   links: readonly LinkDirection[],
   verb: string,

@@ -2,6 +2,7 @@ import { promisify } from 'node:util';
 import cookie from '@fastify/cookie';
 import session, { type FastifySessionOptions } from '@fastify/session';
 import type { Client } from '@quorate/client';
+import { withoutOrder } from '@quorate/client/internals';
 import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { hourMs, hoursOf } from '@quorate/test-kit/hours';
 import expressSession from 'express-session';
@@ -226,7 +227,8 @@ it('a logout between the read and the write of a save is not undone', async () =
     this: Client,
     ...write
   ) {
-    await send(logOut, cookie);
+    // This stands for the logout at another replica, whose client does not wait for this save.
+    await this.remove(write[0], withoutOrder({}));
     return this.setJson(...write);
   });
   onTestFinished(() => spy.mockRestore());

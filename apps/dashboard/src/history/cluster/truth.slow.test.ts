@@ -11,7 +11,7 @@ const limitBytes = 2 ** 23;
 
 const mostly = <T, Other>(usual: T, other: fc.Arbitrary<Other>) =>
   fc.oneof({ arbitrary: fc.constant(usual), weight: 3 }, other);
-const access = fc.constantFrom(...refusals, 'no-route' as const);
+const access = fc.constantFrom(...refusals, 'no-route' as const, 'silent' as const);
 
 const worlds = fc.noBias(
   fc.record({
@@ -80,12 +80,12 @@ function observe({ accessToAll, isElecting, isSupervised, wasOpen, share, ...wor
   for (const self of nodes) {
     const { id: node, side, access: how } = self;
     const isSeen = side !== null && how === 'open';
-    const refusal = side === null || how === 'open' || how === 'no-route' ? undefined : how;
+    const refusal = refusals.find((each) => side !== null && each === how);
     history.take({
       t,
       kind: 'link',
       node,
-      link: isSeen ? 'open' : 'closed',
+      link: isSeen || how === 'silent' ? 'open' : 'closed',
       problem: null,
       refusal,
     });
@@ -139,9 +139,12 @@ test.prop([worlds], { numRuns: runs(1_000) })(
   },
 );
 
-test('without a supervisor of the processes, the last node of three says what it knows', () => {
+test.each([
+  ['are down', 'open'],
+  ['fall silent', 'silent'],
+] as const)('without a supervisor, the last node says what it knows if two others %s', (_, how) => {
   const { verdict } = observe({
-    nodes: [0, null, null].map((side) => ({ side, access: 'open' })),
+    nodes: [0, null, null].map((side) => ({ side, access: side === null ? how : 'open' })),
     accessToAll: null,
     isElecting: false,
     isSupervised: false,

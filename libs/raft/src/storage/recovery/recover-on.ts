@@ -88,7 +88,10 @@ export async function withVolume<T>(
   const { id, snapshots } = options;
   const { files, dir } = parts;
   const identity = await readIdentity(files, dir);
-  if (identity === null) throw new StorageError('failed', `${dir} contains no volume to recover`);
+  if (identity === null) {
+    const advice = "Name the stopped node's volume, on the command line with RAFT_VOLUME_DIR";
+    throw new StorageError('failed', `${dir} contains no volume to recover. ${advice}`);
+  }
   const lock = await attempt(`cannot lock volume ${dir}`, parts.lock(files, dir));
   try {
     const volume = await attempt(`cannot open volume ${dir}`, openVolume(parts, id));

@@ -204,7 +204,7 @@ describe('the address that a recovery records', () => {
 describe('recovery is refused', () => {
   test('if the directory contains no volume, and creates none', async () => {
     await files.makeDirectory('/v');
-    await expect(recover()).rejects.toThrow('/v contains no volume to recover');
+    await expect(recover()).rejects.toThrow(/\/v contains no volume to recover.*RAFT_VOLUME_DIR/);
     expect(await files.list('/v')).toEqual([]);
   });
 

@@ -47,7 +47,7 @@ it('`quorate/raft` loads no zod, although `quorate/embed` does', () => {
   const loadsZod = (entry: string) =>
     run(process.execPath, [
       '--print',
-      `require('quorate/${entry}'), '__zod_globalRegistry' in globalThis`,
+      `require('quorate/${entry}'), String('__zod_globalRegistry' in globalThis)`,
     ]).trim();
   expect(['raft', 'embed'].map(loadsZod)).toEqual(['false', 'true']);
 });

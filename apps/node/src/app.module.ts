@@ -1,7 +1,6 @@
-import { type DynamicModule, Module, StandardSchemaValidationPipe } from '@nestjs/common';
-import { APP_FILTER, APP_GUARD, APP_PIPE } from '@nestjs/core';
+import { type DynamicModule, Module } from '@nestjs/common';
+import { APP_FILTER, APP_GUARD } from '@nestjs/core';
 import { hasStore, type ServedNode } from '@quorate/embed/internals';
-import { invalidRequest } from '@quorate/http';
 import { ClusterModule, type ServerParts } from './cluster.module.js';
 import { ClusterGuard } from './cluster/cluster.guard.js';
 import { AccessGuard } from './http/access.guard.js';
@@ -15,10 +14,6 @@ import { StoreModule } from './store.module.js';
     // channels, which call it directly.
     { provide: APP_GUARD, useExisting: AccessGuard },
     { provide: APP_GUARD, useExisting: ClusterGuard },
-    {
-      provide: APP_PIPE,
-      useFactory: () => new StandardSchemaValidationPipe({ exceptionFactory: invalidRequest }),
-    },
     { provide: APP_FILTER, useClass: ErrorFilter },
   ],
 })

@@ -85,13 +85,44 @@ it('a route without a role is refused, also on a node without tokens', async () 
 // An error describes only the first mistake of a request.
 const validParameters: Record<string, string> = { question: '0'.repeat(64), size: '1%25' };
 
+/** The request line of an operation, with its required parameters and `query`. */
+function lineOf({ method, path, parameters }: Operation, query: string): string {
+  const given = new URLSearchParams(query);
+  const required = parameters
+    .filter((one) => one.required && one.in === 'query' && !given.has(one.name))
+    .map(({ name }) => `&${name}=${validParameters[name] ?? 9000}`);
+  return `${method} ${path}?${query}${required.join('')}`;
+}
+
+async function rejectionOf(line: string, body: object = {}): Promise<string> {
+  return (await failure(send(node, line, line.startsWith('POST') ? body : null), 400)).message;
+}
+
 it('every route rejects an unknown parameter, and accepts `_`', async () => {
-  for (const { method, path, parameters } of operations) {
-    const required = parameters.filter((one) => one.required && one.in === 'query');
-    const query = required.map(({ name }) => `&${name}=${validParameters[name] ?? 9000}`).join('');
-    const line = `${method} ${path}?_=1&unknown=1${query}`;
-    const { message } = await failure(send(node, line, method === 'POST' ? {} : null), 400);
-    expect(message, line).toContain("no parameter 'unknown'");
+  for (const operation of operations) {
+    const line = lineOf(operation, '_=1&unknown=1');
+    expect(await rejectionOf(line), line).toContain("no parameter 'unknown'");
+  }
+});
+
+it('every route rejects an invalid value in each of its parameters', async () => {
+  for (const operation of operations) {
+    const names = operation.parameters.filter((one) => one.in === 'query').map(({ name }) => name);
+    for (const name of new Set(['_', ...names])) {
+      const line = lineOf(operation, `${name}=%ff`);
+      expect(await rejectionOf(line), line).toContain(`'${name}' is not percent-encoded`);
+    }
+  }
+});
+
+it('every route with a JSON body rejects an unknown field', async () => {
+  const withJson = operations.filter(
+    ({ operationId }) => 'body' in routes[operationId as keyof typeof routes],
+  );
+  expect(withJson).not.toEqual([]);
+  for (const operation of withJson) {
+    const line = lineOf(operation, '_=1');
+    expect(await rejectionOf(line, { unknown: 1 }), line).toMatch(/unknown|Invalid input/);
   }
 });
 

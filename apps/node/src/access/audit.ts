@@ -8,7 +8,7 @@ import {
 import { maxKeyBytes } from '@quorate/contract';
 import { Log } from '@quorate/embed/internals';
 import type { RawQuery } from '@quorate/http';
-import { audited, type AuditEvent } from '@quorate/services';
+import { audited, type AuditEvent, type RouteInput } from '@quorate/services';
 import type { FastifyRequest } from 'fastify';
 import { from, lastValueFrom, type Observable } from 'rxjs';
 import { httpErrorOf } from '../http-error-of.js';
@@ -24,7 +24,15 @@ declare module 'fastify' {
 /** What the audit needs of a request, over HTTP or on a channel. */
 export type AuditedRequest = Pick<
   FastifyRequest,
-  'token' | 'senderAddress' | 'isLogged' | 'method' | 'params' | 'query' | 'body' | 'rawBody'
+  | 'token'
+  | 'senderAddress'
+  | 'isLogged'
+  | 'method'
+  | 'params'
+  | 'query'
+  | 'body'
+  | 'rawBody'
+  | 'given'
 > & { readonly routeOptions: { readonly url?: string | undefined } };
 
 /** For a request that Fastify has not seen. Its body is never logged. */
@@ -94,7 +102,7 @@ const MAX_LISTED_KEYS = 10;
  */
 function describeRequest(request: AuditedRequest, status: number): string {
   const isRefused = status === 400 || status === 403;
-  const query = Object.entries(request.query as RawQuery)
+  const query = Object.entries(inputOf(request).query as RawQuery)
     .filter(([name]) => (isRefused ? targets.includes(name) : name !== '_'))
     .map(([name, value]) => `${word(name)}=${word(String(value))}`)
     .join('&');
@@ -113,14 +121,24 @@ function describeSum({ address, requests, unknown, keys, prefix }: Removals) {
   return { address, what: `${count} ${keys} keys (${word(prefix)}…)`, result };
 }
 
-function routeOf({ method, routeOptions: { url = '' }, params }: AuditedRequest): string {
-  const values = params as Readonly<Record<string, string>>;
+/** Without the defaults that the schemas add. */
+function inputOf(request: AuditedRequest): RouteInput {
+  return request.given ?? request;
+}
+
+function routeOf(request: AuditedRequest): string {
+  const {
+    method,
+    routeOptions: { url = '' },
+  } = request;
+  const values = inputOf(request).params as Readonly<Record<string, string>>;
   return `${method} ${url.replace(/:\w+|\*/g, (name) => word(values[name.replace(':', '')] ?? ''))}`;
 }
 
 /** The fields of a form are in the query. */
-function bodyOf({ body, rawBody }: AuditedRequest, status: number): string {
-  if (status === 400) return rawBody?.toString('utf8', 0, MAX_INVALID_BYTES) ?? '';
+function bodyOf(request: AuditedRequest, status: number): string {
+  const { body } = inputOf(request);
+  if (status === 400) return request.rawBody?.toString('utf8', 0, MAX_INVALID_BYTES) ?? '';
   if (status === 403 || body === undefined) return '';
   return JSON.stringify(body, (_name, value: unknown) =>
     typeof value === 'string' ? shortened(value) : value,

@@ -14,7 +14,7 @@ export class ClusterGuard implements CanActivate {
 
   canActivate(context: ExecutionContext): boolean {
     if (context.getType() === 'ws') return true;
-    this.check(context.switchToHttp().getRequest<FastifyRequest>().headers[clusterHeader]);
+    this.check(context.getArgByIndex<FastifyRequest>(0).headers[clusterHeader]);
     return true;
   }
 

@@ -4,7 +4,7 @@ import type { Healthy, NodeStatus, NodeVersion } from '@quorate/contract';
 import { RaftService } from '@quorate/nest';
 import { routes } from '@quorate/services/routes';
 import { ClusterService } from '../cluster/cluster.service.js';
-import { clusterErrors, Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { clusterErrors, Endpoint } from '../http/endpoint.js';
 import { versions } from '../version.js';
 
 @ApiTags('node')
@@ -17,7 +17,7 @@ export class ClusterController {
 
   @Get('status')
   @Endpoint(routes.getStatus, "Read this node's status")
-  getStatus(@WithoutQuery() _query: unknown): NodeStatus {
+  getStatus(): NodeStatus {
     return this.cluster.status;
   }
 
@@ -26,14 +26,14 @@ export class ClusterController {
     rules: 'The node makes a linearizable read, which needs no key.',
     errors: clusterErrors,
   })
-  async checkQuorum(@WithoutQuery() _query: unknown): Promise<Healthy> {
+  async checkQuorum(): Promise<Healthy> {
     await this.raft.node.barrier();
     return { status: 'ok' };
   }
 
   @Get('version')
   @Endpoint(routes.getVersion, 'Read the versions of Quorate and Node.js')
-  getVersion(@WithoutQuery() _query: unknown): NodeVersion {
+  getVersion(): NodeVersion {
     return versions;
   }
 }

@@ -3,7 +3,7 @@ import { ApiTags } from '@nestjs/swagger';
 import type { Fault, FaultList, FaultRequest } from '@quorate/contract';
 import { FaultsService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import { Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { Endpoint } from '../http/endpoint.js';
 
 @ApiTags('faults')
 @Controller('faults')
@@ -12,7 +12,7 @@ export class FaultsController {
 
   @Get()
   @Endpoint(routes.listFaults, 'List the active faults', { errors: [404] })
-  listFaults(@WithoutQuery() _query: unknown): FaultList {
+  listFaults(): FaultList {
     return this.faults.list();
   }
 
@@ -20,22 +20,19 @@ export class FaultsController {
   @Endpoint(routes.injectFault, 'Drop or delay messages between this node and a peer', {
     errors: [404],
   })
-  injectFault(
-    @Body({ schema: routes.injectFault.body }) fault: FaultRequest,
-    @WithoutQuery() _query: unknown,
-  ): Fault {
+  injectFault(@Body({ schema: routes.injectFault.body }) fault: FaultRequest): Fault {
     return this.faults.inject(fault);
   }
 
   @Delete(':id')
   @Endpoint(routes.healFault, 'Remove an injected fault', { errors: [404] })
-  healFault(@Param('id') id: string, @WithoutQuery() _query: unknown): FaultList {
+  healFault(@Param('id') id: string): FaultList {
     return this.faults.heal(id);
   }
 
   @Delete()
   @Endpoint(routes.healAllFaults, 'Remove all injected faults', { errors: [404] })
-  healAllFaults(@WithoutQuery() _query: unknown): FaultList {
+  healAllFaults(): FaultList {
     return this.faults.healAll();
   }
 }

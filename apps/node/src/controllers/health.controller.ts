@@ -4,7 +4,7 @@ import type { Healthy } from '@quorate/contract';
 import { routes } from '@quorate/services/routes';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { ServesHealthChecks } from '../http/access.guard.js';
-import { Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { Endpoint } from '../http/endpoint.js';
 
 @ApiTags('node')
 @ServesHealthChecks(true)
@@ -14,7 +14,7 @@ export class HealthController {
 
   @Get('live')
   @Endpoint(routes.checkLive, 'Check liveness: the process responds')
-  checkLive(@WithoutQuery() _query: unknown): Healthy {
+  checkLive(): Healthy {
     return { status: 'ok' };
   }
 
@@ -24,7 +24,7 @@ export class HealthController {
       'A node is ready if it has caught up, can connect to the leader, and is not awaiting promotion.',
     errors: [503],
   })
-  checkReady(@WithoutQuery() _query: unknown): Healthy {
+  checkReady(): Healthy {
     this.cluster.checkReady();
     return { status: 'ok' };
   }

@@ -15,7 +15,6 @@ import type {
 } from '@quorate/contract';
 import { LeaseService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
-import { formBody } from '../http/bodies.js';
 import { clusterErrors, Endpoint } from '../http/endpoint.js';
 import { Context, type HttpContext } from '../http/http-context.js';
 import { ApiRepeatable } from '../openapi/descriptions.js';
@@ -26,7 +25,7 @@ export class LeasesController {
   constructor(private readonly leases: LeaseService) {}
 
   @Post()
-  @Endpoint(routes.grantLease, 'Grant a lease', { body: formBody(), errors: [507] })
+  @Endpoint(routes.grantLease, 'Grant a lease', { errors: [507] })
   @ApiRepeatable()
   grantLease(
     @Context() context: HttpContext,

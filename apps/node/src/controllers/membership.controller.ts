@@ -15,8 +15,7 @@ import { MembershipService } from '@quorate/services';
 import { routes } from '@quorate/services/routes';
 import { ClusterService } from '../cluster/cluster.service.js';
 import { JoinService } from '../cluster/join.service.js';
-import { formBody } from '../http/bodies.js';
-import { clusterErrors, Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { clusterErrors, Endpoint } from '../http/endpoint.js';
 import { Context, type HttpContext } from '../http/http-context.js';
 
 const errors = [404, 422, ...clusterErrors] as const;
@@ -33,13 +32,13 @@ export class MembershipController {
 
   @Get('members')
   @Endpoint(routes.listMembers, "List the members in this node's latest configuration")
-  listMembers(@WithoutQuery() _query: unknown): MemberList {
+  listMembers(): MemberList {
     const { members, outgoing, configurationIndex, configurationCommitted } = this.cluster.status;
     return { members, outgoing, configurationIndex, configurationCommitted };
   }
 
   @Post('join')
-  @Endpoint(routes.join, 'Join a node to the cluster', { body: formBody(), errors })
+  @Endpoint(routes.join, 'Join a node to the cluster', { errors })
   join(
     @Context() context: HttpContext,
     @Query({ schema: routes.join.query }) query: JoinQuery,
@@ -48,7 +47,7 @@ export class MembershipController {
   }
 
   @Get('join')
-  @Endpoint(routes.joinByGet, 'Join a node to the cluster', { body: formBody(), errors })
+  @Endpoint(routes.joinByGet, 'Join a node to the cluster', { errors })
   joinByGet(
     @Context() context: HttpContext,
     @Query({ schema: routes.joinByGet.query }) query: JoinQuery,
@@ -58,10 +57,7 @@ export class MembershipController {
 
   @Post('probe')
   @Endpoint(routes.probe, 'Identify the node at a peer address', { errors: [422, 503, 504] })
-  probe(
-    @Body({ schema: routes.probe.body }) body: ProbeRequest,
-    @WithoutQuery() _query: unknown,
-  ): Promise<Probed> {
+  probe(@Body({ schema: routes.probe.body }) body: ProbeRequest): Promise<Probed> {
     return this.membership.probe(body);
   }
 
@@ -107,7 +103,7 @@ export class MembershipController {
 
   @Get('autopilot')
   @Endpoint(routes.getAutopilot, 'Read what the autopilot would do about failed members')
-  getAutopilot(@WithoutQuery() _query: unknown): AutopilotStatus {
+  getAutopilot(): AutopilotStatus {
     return this.cluster.autopilot;
   }
 }

@@ -1,7 +1,7 @@
 import { Controller, Get, Header } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { routes } from '@quorate/services/routes';
-import { content, Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { content, Endpoint } from '../http/endpoint.js';
 import { Context, type HttpContext } from '../http/http-context.js';
 import { contentType } from '../metrics/exposition.js';
 import { MetricsService } from '../metrics/metrics.service.js';
@@ -14,7 +14,7 @@ export class MetricsController {
   @Get('metrics')
   @Endpoint(routes.getMetrics, 'Read Prometheus metrics', { answer: content('text/plain') })
   @Header('content-type', contentType)
-  getMetrics(@Context() { caller }: HttpContext, @WithoutQuery() _query: unknown): string {
+  getMetrics(@Context() { caller }: HttpContext): string {
     return this.metrics.scrape(caller);
   }
 }

@@ -2,7 +2,7 @@ import { Controller, Get, Header } from '@nestjs/common';
 import { ApiTags, type OpenAPIObject } from '@nestjs/swagger';
 import { routes } from '@quorate/services/routes';
 import { z } from 'zod';
-import { content, Endpoint, WithoutQuery } from '../http/endpoint.js';
+import { content, Endpoint } from '../http/endpoint.js';
 import { ApiDocument } from '../openapi/api-document.js';
 import page from '../openapi/docs.html?raw';
 
@@ -22,7 +22,7 @@ export class OpenApiController {
 
   @Get('openapi.json')
   @Endpoint(routes.getOpenApi, 'Read this OpenAPI document', { answer: z.looseObject({}) })
-  getOpenApi(@WithoutQuery() _query: unknown): Promise<OpenAPIObject> {
+  getOpenApi(): Promise<OpenAPIObject> {
     return this.api.read();
   }
 
@@ -34,7 +34,7 @@ export class OpenApiController {
     'content-security-policy',
     "default-src 'self' 'unsafe-inline' data: blob:; frame-ancestors 'none'",
   )
-  getDocsPage(@WithoutQuery() _query: unknown): string {
+  getDocsPage(): string {
     return page;
   }
 
@@ -43,7 +43,7 @@ export class OpenApiController {
     answer: content('text/javascript'),
   })
   @Header('content-type', 'text/javascript; charset=utf-8')
-  async getDocsScript(@WithoutQuery() _query: unknown): Promise<Buffer> {
+  async getDocsScript(): Promise<Buffer> {
     const script = await import('swagger-ui-dist/swagger-ui-bundle.js?raw');
     return (this.#script ??= Buffer.from(script.default));
   }
@@ -51,7 +51,7 @@ export class OpenApiController {
   @Get('docs/swagger-ui.css')
   @Endpoint(routes.getDocsStyle, 'Read the Swagger UI stylesheet', { answer: content('text/css') })
   @Header('content-type', 'text/css; charset=utf-8')
-  async getDocsStyle(@WithoutQuery() _query: unknown): Promise<Buffer> {
+  async getDocsStyle(): Promise<Buffer> {
     const style = await import('swagger-ui-dist/swagger-ui.css?raw');
     return (this.#style ??= Buffer.from(style.default));
   }

@@ -56,7 +56,7 @@ export class AccessGuard implements CanActivate {
   canActivate(context: ExecutionContext): boolean {
     // `GuardedIoAdapter` checks the connections of gateways.
     if (context.getType() === 'ws') return true;
-    const request = context.switchToHttp().getRequest<FastifyRequest>();
+    const request = context.getArgByIndex<FastifyRequest>(0);
     const permission = this.reflector.get(NeedsRole, context.getHandler());
     if (permission === undefined) {
       throw forbidden('This route has no role. Declare it with @Endpoint.');

@@ -29,7 +29,7 @@ const withBody = { config: { takesBody: true } };
 
 /** Answers some turns later, like a write. */
 async function echo(_request: FastifyRequest, reply: FastifyReply): Promise<string> {
-  const answer = echoed(await readBody(reply));
+  const answer = echoed(await readBody(reply.request));
   for (let turns = 0; turns < 3; turns++) await turn();
   return answer;
 }

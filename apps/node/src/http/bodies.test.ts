@@ -15,9 +15,13 @@ async function halfOfBodyTo(path: string) {
   installRequestMemory(server, budget);
   installRawBodies(server);
   const withBody = { config: { takesBody: true } };
-  server.put('/', withBody, async (_request, reply) => (await readBody(reply, large)).length);
+  server.put(
+    '/',
+    withBody,
+    async (_request, reply) => (await readBody(reply.request, large)).length,
+  );
   server.put('/answered-early', withBody, (_request, reply) =>
-    Promise.race([readBody(reply, large), Promise.resolve('a wrong parameter')]),
+    Promise.race([readBody(reply.request, large), Promise.resolve('a wrong parameter')]),
   );
   const url = await server.listen({ port: 0, host: '127.0.0.1' });
   onTestFinished(() => server.close());
@@ -50,7 +54,7 @@ it('a complete body counts towards the memory limit until its request is answere
   installRequestMemory(server, roomForOne());
   installRawBodies(server);
   server.put('/*', { config: { takesBody: true } }, async (request, reply) => {
-    await readBody(reply, large);
+    await readBody(reply.request, large);
     cluster.emit('proposed');
     if (request.url === '/slow') await once(cluster, 'committed');
     return 'written';

@@ -51,7 +51,8 @@ export function resultOrPage<Result extends Written>(
 /** Sets the headers of a page that lists the request's parameters, and returns its HTML. */
 function pageFor(reply: FastifyReply, heading: string, text: string, form = ''): string {
   void reply.header('content-security-policy', policy).type('text/html; charset=utf-8');
-  const rows = Object.entries(reply.request.query as RawQuery).map(
+  const { query } = reply.request.given ?? reply.request;
+  const rows = Object.entries(query as RawQuery).map(
     ([name, value]) => `<dt>${asText(name)}</dt><dd>${asText(String(value))}</dd>`,
   );
   return `<!doctype html>

@@ -1,18 +1,5 @@
-import {
-  MemberList,
-  type NodeStatus,
-  NoQuery,
-  type ReadQuery,
-  type TransferQuery,
-} from '@quorate/contract';
-import {
-  badRequest,
-  checked,
-  errorBody,
-  HttpError,
-  isEmptyBody,
-  type RawQuery,
-} from '@quorate/http';
+import { MemberList, type NodeStatus, type ReadQuery, type TransferQuery } from '@quorate/contract';
+import { badRequest, errorBody, HttpError, isEmptyBody, type RawQuery } from '@quorate/http';
 import type { RaftError } from '@quorate/raft';
 import type { z } from 'zod';
 import { batchAnswer, type Outcome } from '../batch/batch-answer.js';
@@ -21,6 +8,7 @@ import { logPage } from '../observe/status/log-page.js';
 import { keyList, txnAnswer, valueAnswer } from '../requests/kv-answers.js';
 import { audited, authorize, type RequestContext } from '../requests/request-context.js';
 import type { Services } from '../services.js';
+import { checkedInput } from './route-input.js';
 import { type Route, routes } from './routes.js';
 
 /** A request of REST that arrives as an object. */
@@ -53,7 +41,7 @@ export type RoutedAnswer = {
 
 /**
  * Handles a request that arrives as an object instead of over HTTP. It checks the permission, validates the input
- * and calls the service, as the guards, the pipe and a controller do for an HTTP request. Like them, it audits a rejected
+ * and calls the service, as the guards and a controller do for an HTTP request. Like them, it audits a rejected
  * caller and each call of an operator's route.
  * @throws the errors of the library, and HttpError: 404 for a route that only the server has
  */
@@ -65,9 +53,9 @@ export async function route(
   const { found, handler, param, name } = match(request);
   authorize(context, found.permission);
   context.checkCluster?.();
-  const query = checked(request.query, found.query ?? NoQuery);
-  const params = found.params && checked({ [param]: name }, found.params);
-  const body = bodyIn(request, found);
+  const given = { query: request.query, params: { [param]: name }, body: bodyIn(request, found) };
+  const schemas = request.isJsonChecked === true ? { query: found.query } : found;
+  const { query, params, body } = checkedInput(schemas, given);
   const work = handler(services, { context, name, params, query, body, request });
   const result = await (found.permission.role === 'operator' ? audited(context, work) : work);
   if (found.answer === undefined) return result as RoutedAnswer;
@@ -225,19 +213,17 @@ function bytesIn({ body, json }: RoutedRequest): Uint8Array {
 
 /** The JSON of a route that has a schema for it. @throws HttpError 400, also for a body that the route would ignore */
 function bodyIn(request: RoutedRequest, { at, body, takesValue }: Route): unknown {
-  if (body !== undefined) return jsonIn(request, body);
+  if (body !== undefined) return jsonIn(request);
   if (takesValue || isEmptyBody(bytesIn(request))) return undefined;
   throw badRequest(
     `${at} takes no body here. Nothing was changed. Send its parameters in the query.`,
   );
 }
 
-function jsonIn(request: RoutedRequest, schema: z.ZodType): unknown {
-  let { json } = request;
+function jsonIn(request: RoutedRequest): unknown {
   try {
-    json ??= JSON.parse(new TextDecoder().decode(bytesIn(request)));
+    return request.json ?? JSON.parse(new TextDecoder().decode(bytesIn(request)));
   } catch {
     throw badRequest('The body is not valid JSON.');
   }
-  return request.isJsonChecked === true ? json : checked(json, schema);
 }

@@ -17,6 +17,11 @@ interface Round {
 
 /** A round that is unconfirmed for this long no longer delays the next one. On a local network, rounds do not overlap. */
 const roundSpacingMs = 10;
+/**
+ * Followers that confirm a round within this time get the next one alone. Between distant nodes all
+ * are asked, because there the faster of two responses saves more than the messages cost.
+ */
+const fastRoundMs = 1;
 /** The limit of unconfirmed rounds, so that a leader without a quorum sends no flood of heartbeats. */
 const maxRounds = 8;
 
@@ -27,6 +32,11 @@ const maxRounds = 8;
 export class Reads {
   /** Position of the latest round. Every heartbeat contains it. */
   position = 0;
+  /**
+   * The followers that have quickly confirmed the last round, and are enough for the next; null if
+   * it must ask all. While a round is unconfirmed, these are the only ones that it has asked.
+   */
+  fastFollowers: readonly NodeId[] | null = null;
   private waiting: ReadTicket[] = [];
   /** The unconfirmed rounds, oldest first. */
   private rounds: Round[] = [];
@@ -40,10 +50,14 @@ export class Reads {
     this.waiting.push(ticket);
   }
 
-  /** When the waiting reads get a round beside the unconfirmed ones; Infinity if only an input can start the next round. */
+  /**
+   * When another round starts beside the unconfirmed ones, for waiting reads or to ask the other
+   * followers. Infinity if only an input can start the next round.
+   */
   get overlapAt(): number {
     const { waiting, rounds } = this;
-    const mayOverlap = waiting.length > 0 && rounds.length > 0 && rounds.length < maxRounds;
+    const isWanted = waiting.length > 0 || this.fastFollowers !== null;
+    const mayOverlap = isWanted && rounds.length > 0 && rounds.length < maxRounds;
     return mayOverlap ? this.lastRoundAt + roundSpacingMs : Infinity;
   }
 
@@ -53,6 +67,7 @@ export class Reads {
 
   /** Starts a round with all waiting reads, whose read index is `index`. Heartbeats must be sent after this. */
   startRound(index: LogIndex, now: number): void {
+    if (this.rounds.length > 0) this.fastFollowers = null;
     this.rounds.push({ position: ++this.position, index, tickets: this.waiting });
     this.waiting = [];
     this.lastRoundAt = now;
@@ -64,6 +79,12 @@ export class Reads {
     if (oldest === undefined || confirmed < oldest.position) return null;
     this.rounds.shift();
     return oldest;
+  }
+
+  /** Call this after `finishRound`, with the followers that have confirmed that round. */
+  confirmedBy(followers: readonly NodeId[], now: number): void {
+    const isFast = this.rounds.length === 0 && now - this.lastRoundAt <= fastRoundMs;
+    this.fastFollowers = isFast ? followers : null;
   }
 
   /** Removes and returns all reads that are still waiting. */

@@ -2,7 +2,7 @@ import type { LogIndex } from './entry.js';
 import type { Refusal } from './message.js';
 import type { RaftState } from './raft-state.js';
 import type { ReadTicket } from './read-index-queue.js';
-import { broadcastHeartbeat, confirmedReads } from './replication.js';
+import { broadcastHeartbeat, confirmedReads, sendHeartbeats } from './replication.js';
 
 /**
  * ReadIndex (thesis §6.4): starts a round of heartbeats for waiting reads, and responds to the reads of confirmed rounds. Reads
@@ -12,14 +12,20 @@ export function answerReads(raft: RaftState): void {
   const { leadership } = raft;
   if (leadership === null || leadership.reads.count === 0) return;
   if (raft.commitIndex < leadership.termStart) return;
-  const { reads } = leadership;
+  const { reads, progress } = leadership;
   if (reads.wantsRound(raft.now)) {
     reads.startRound(raft.commitIndex, raft.now);
-    broadcastHeartbeat(raft);
+    if (reads.fastFollowers === null) broadcastHeartbeat(raft);
+    else sendHeartbeats(raft, reads.fastFollowers);
   }
   const round = reads.finishRound(confirmedReads(raft));
   if (round === null) return;
-  const { index } = round;
+  const { index, position } = round;
+  const followers = [...progress.values()].filter(({ readPosition }) => readPosition >= position);
+  reads.confirmedBy(
+    followers.map(({ id }) => id),
+    raft.now,
+  );
   for (const ticket of round.tickets) answerRead(raft, ticket, { refusal: null, index });
   answerReads(raft);
 }

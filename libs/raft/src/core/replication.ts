@@ -121,15 +121,24 @@ export function reportProgress(raft: RaftState, { id: peer, state, next }: Progr
   raft.emit({ type: 'progress-changed', peer, state, next });
 }
 
-/** Sends a heartbeat to all peers, with the commit index and everything that reads and leases need. */
+/** Sends a heartbeat to all peers, which starts the next interval. */
 export function broadcastHeartbeat(raft: RaftState): void {
   const { leadership } = raft;
   if (leadership === null) return;
   leadership.heartbeatDeadline = raft.now + raft.timing.heartbeatMs;
+  sendHeartbeats(raft, leadership.progress.keys());
+}
+
+/** A heartbeat has the commit index, and everything that reads and leases need. */
+export function sendHeartbeats(raft: RaftState, peers: Iterable<NodeId>): void {
+  const { leadership } = raft;
+  if (leadership === null) return;
   const { time } = raft.clock;
   const confirmedAt = lastQuorumConfirmation(raft);
   const known = confirmedAt === -Infinity ? 0 : knownCommitted(raft);
-  for (const progress of leadership.progress.values()) {
+  for (const peer of peers) {
+    const progress = leadership.progress.get(peer);
+    if (progress === undefined) continue;
     progress.heartbeatSent(raft.commitIndex, raft.now);
     raft.send(progress.id, {
       type: 'heartbeat',

@@ -110,6 +110,15 @@ it('prints commands that send the token if the nodes require one', async () => {
   expect(supervisor.output).toMatch(/Dashboard +http:\S+\/login#secret=\w{48}\n/);
 });
 
+it('prints a new login link when its token changes, without waiting for a request', async () => {
+  const file = join(dataDir, 'admin.token');
+  writeFileSync(file, '3f9c'.repeat(8));
+  const supervisor = await ready([...args, '--nodes=1', `--token-file=${file}`]);
+  writeFileSync(file, '71ad'.repeat(8));
+  const links = () => new Set(supervisor.output.match(/http:\S+\/login#secret=\w{48}/g));
+  await supervisor.until('it prints another link', () => links().size === 2);
+});
+
 /** A reserved address that no machine has, so that the test opens no port to the network. */
 const networkHost = '--host=192.0.2.1';
 

@@ -17,9 +17,9 @@ export const loginPage = `<!doctype html>
 <noscript>Quorate's dashboard needs JavaScript.</noscript>
 <section id="invalid" hidden>
 <h1>This login link is not valid</h1>
-<p>The dashboard server prints a new link at each start. Open the last one in its terminal, or in
-its log, such as <code>docker compose logs dashboard</code>. Copy the whole link, including the part
-after <code>#</code>.</p>
+<p>The dashboard server prints a new link at each start, and when its token changes. Open the last
+one in its terminal, or in its log, such as <code>docker compose logs dashboard</code>. Copy the
+whole link, including the part after <code>#</code>.</p>
 <p>You can also <a href="./">open the dashboard</a>, and enter your own token.</p>
 </section>
 <section id="failed" hidden>

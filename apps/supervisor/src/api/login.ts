@@ -9,26 +9,42 @@ import { loginPage } from './login-page.js';
 
 const protocolHeader = 'sec-websocket-protocol';
 
-/** Decides who may act with the server's access token: the browsers that have opened its login link. */
+/** How often the token's file is checked while no request arrives. */
+const checkMs = 1000;
+
+/**
+ * Decides who may act with the server's access token: the browsers that have opened its login link.
+ * A link belongs to one token, so a rotation also locks out those who have a leaked link.
+ */
 export class Login {
-  readonly #secret = randomBytes(24).toString('hex');
+  #lent: { readonly token: string | null; readonly secret: string } | undefined;
+  #onNewLink: (() => void) | undefined;
 
   /** @param token null if the server has none. Then nobody needs to log in */
   constructor(private readonly token: ClientToken) {}
 
+  /** Calls the listener whenever a change of the token has ended the previous link. */
+  onNewLink(listener: () => void): void {
+    this.#onNewLink = listener;
+    setInterval(() => this.#current(), checkMs).unref();
+  }
+
   /** The address that users open: the login link, or without a token, the dashboard itself. */
   linkTo(dashboardUrl: string): string {
-    return this.token === null ? dashboardUrl : `${dashboardUrl}/login#secret=${this.#secret}`;
+    const { token, secret } = this.#current();
+    return token === null ? dashboardUrl : `${dashboardUrl}/login#secret=${secret}`;
   }
 
   /** The server's token, if it is lent to the sender of these headers. */
   lentToken(headers: IncomingHttpHeaders): string | null {
-    return this.#hasSecret(headers) ? this.#currentToken() : null;
+    const { token, secret } = this.#current();
+    const ofSocket = protocolsIn(headers).find(isLogin)?.slice(loginProtocol.length);
+    return isSame(String(headers[loginHeader] ?? ofSocket), secret) ? token : null;
   }
 
   /** Whether the sender may control the node processes and read their output, which no node can check. */
   isTrusted(headers: IncomingHttpHeaders): boolean {
-    const token = this.#currentToken();
+    const { token } = this.#current();
     if (token === null || this.lentToken(headers) !== null) return true;
     return isSame(tokenOfPage(headers) ?? '', token);
   }
@@ -45,22 +61,22 @@ export class Login {
   addRoutes(app: FastifyInstance): void {
     app.get('/login', (_request, reply) => reply.type('text/html').send(loginPage));
     app.get('/api/login', ({ headers }, reply) => {
-      if (!this.#hasSecret(headers)) {
+      if (this.lentToken(headers) === null) {
         throw forbidden(
-          'This login link is not valid. Open the link that the dashboard server has printed at its latest start.',
+          'This login link is not valid. Open the last link that the dashboard server has printed.',
         );
       }
       return reply.code(204).header('cache-control', 'no-store').send();
     });
   }
 
-  #hasSecret(headers: IncomingHttpHeaders): boolean {
-    const ofSocket = protocolsIn(headers).find(isLogin)?.slice(loginProtocol.length);
-    return isSame(String(headers[loginHeader] ?? ofSocket), this.#secret);
-  }
-
-  #currentToken(): string | null {
-    return typeof this.token === 'function' ? this.token() : this.token;
+  #current() {
+    const token = typeof this.token === 'function' ? this.token() : this.token;
+    const before = this.#lent;
+    if (before?.token === token) return before;
+    const lent = (this.#lent = { token, secret: randomBytes(24).toString('hex') });
+    if (before !== undefined) this.#onNewLink?.();
+    return lent;
   }
 }
 

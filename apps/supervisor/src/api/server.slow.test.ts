@@ -32,7 +32,7 @@ async function supervisor(nodes = 1, atEnd: AtEnd = onTestFinished, token: Clien
     atEnd(() => app.close());
     const { port } = app.server.address() as AddressInfo;
     const url = `http://localhost:${port}`;
-    return { url, link: login.linkTo(url), port, close: () => app.close() };
+    return { url, login, link: login.linkTo(url), port, close: () => app.close() };
   };
   return { fleet, data, pageDirs, ...(await start()), again: start };
 }
@@ -349,14 +349,12 @@ it('reports an unknown outcome for an action that another action interrupts half
   expect(await restart).toMatchObject(unknown);
 });
 
-it('passes on the cluster that a request names, with the token that its file has now', async () => {
-  let token = 'old';
-  const { url, link, fleet } = await supervisor(1, onTestFinished, () => token);
+it('passes on the cluster that a request names', async () => {
+  const { url, link, fleet } = await supervisor(1, onTestFinished, 'ours');
   await startAll(fleet);
-  token = 'new';
   const headers = { ...loginOf(link), 'quorate-cluster': 'c1' };
   const answer = await fetch(`${url}/nodes/n1/echo`, { headers });
-  expect(await answer.json()).toMatchObject({ cluster: 'c1', authorization: 'Bearer new' });
+  expect(await answer.json()).toMatchObject({ cluster: 'c1', authorization: 'Bearer ours' });
 });
 
 async function tokenAtNode(url: string, headers: Record<string, string>) {
@@ -392,6 +390,17 @@ it('lends its token neither to a visitor without a login, nor for the login of a
     expect(await handshakeAtNode(port, earlier)).toMatch(/^HTTP\/1.1 101(?!.*ours)/s);
   }
   expect(await tokenAtNode(url, { 'quorate-token': 'theirs' })).toBe('Bearer theirs');
+});
+
+it('ends a login when its token changes, and lends the new token only for the new link', async () => {
+  let token = 'old';
+  const { url, link, login, fleet } = await supervisor(1, onTestFinished, () => token);
+  await startAll(fleet);
+  expect(await tokenAtNode(url, loginOf(link))).toBe('Bearer old');
+  token = 'new';
+  expect(await tokenAtNode(url, loginOf(link))).toBeUndefined();
+  expect((await post(`${url}/api/nodes/n1/kill`, undefined, loginOf(link))).status).toBe(403);
+  expect(await tokenAtNode(url, loginOf(login.linkTo(url)))).toBe('Bearer new');
 });
 
 it('with a token, lets only a login or that token control the processes and read their output', async () => {

@@ -4,7 +4,8 @@ import { inMemory } from '@quorate/raft';
 import { replicate, Replicated } from '@quorate/typed';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { fromEnvironment } from './from-environment.js';
+import { fromEnvironment, fromEnvironmentWithoutPort } from './from-environment.js';
+import { readServedConfig } from './served-config.js';
 
 const member = { RAFT_NODE_ID: 'a', RAFT_INITIAL_MEMBERS: 'a=localhost:9000' };
 
@@ -55,6 +56,19 @@ test('the volume of a replica with other initial members needs no confirmation f
   await log.close();
   const variables = { RAFT_VOLUME_DIR, RAFT_NODE_ID: 'n1', RAFT_INITIAL_MEMBERS };
   expect(fromEnvironment({ ...variables, NODE_ENV: 'production' }).id).toBe('n1');
+});
+
+test('a node without the store warns of each port that QUORATE_INSECURE opens, and of no other', () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  const insecure = { QUORATE_INSECURE: 'on' };
+  fromEnvironmentWithoutPort({ ...member, RAFT_HOST: '0.0.0.0', RAFT_TLS_CA_FILE: 'missing' });
+  fromEnvironment({ ...member, ...insecure });
+  expect(warn).not.toHaveBeenCalled();
+  fromEnvironment({ ...member, ...insecure, RAFT_HOST: '0.0.0.0' });
+  expect(warn.mock.lastCall?.[0]).toMatch(/allows RAFT_HOST=0.0.0.0 without TLS.*port 9000/);
+  const { warnings } = readServedConfig('a', 'a.example', { ...insecure, HTTP_HOST: '0.0.0.0' });
+  expect(warnings.join()).toMatch(/allows HTTP_HOST=0.0.0.0 without access tokens.*port 8000/);
 });
 
 test('a peer port on a network address needs TLS or QUORATE_INSECURE=on', () => {

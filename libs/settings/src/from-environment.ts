@@ -12,9 +12,9 @@ import { applicationConfigOf } from './application-config.js';
 import { plainVariables } from './application-variables.js';
 import { ConfigError } from './config-error.js';
 import type { NodeConfig } from './node-config.js';
-import { openPeerPortFault } from './open-ports.js';
+import { checkPeerPort } from './open-ports.js';
 import { lonePlacement, peerTransport, storesOf } from './placement.js';
-import { readVariables, rejectFaults } from './read-variables.js';
+import { readVariables } from './read-variables.js';
 import { peerFiles, readPeerPems } from './tls-files.js';
 import { isOfNode, settingNames } from './variables.js';
 
@@ -54,7 +54,20 @@ export function fromEnvironment(
     'timing' | 'elections' | 'limits' | 'leaseReads' | 'holdFeatures' | 'skipCommands' | 'autopilot'
   > {
   rejectOptions(environment);
-  const config = readMemberConfig(plainVariables(environment));
+  return optionsOf(environment, true);
+}
+
+/** Like `fromEnvironment`, for a caller that replaces the transport. The peer port never opens. */
+export function fromEnvironmentWithoutPort(environment: Environment) {
+  const withoutTls = Object.entries(environment).filter(([name]) => !name.startsWith('RAFT_TLS_'));
+  return optionsOf(Object.fromEntries(withoutTls), false);
+}
+
+function optionsOf(
+  environment: Environment,
+  opensPort: boolean,
+): ReturnType<typeof fromEnvironment> {
+  const config = readMemberConfig(plainVariables(environment), opensPort);
   const placement = config.placement === 'alone' ? loneOf(config) : memberOf(config);
   for (const warning of config.warnings) warn(warning);
   return { ...placement, ...config.tuning };
@@ -70,15 +83,15 @@ function rejectOptions(environment: Environment): void {
   checkOptions('fromEnvironment', given, Object.fromEntries(known));
 }
 
-function readMemberConfig(environment: Environment): NodeConfig {
+function readMemberConfig(environment: Environment, opensPort: boolean): NodeConfig {
   try {
     const variables = readVariables(environment, { isRead: isOfNode, isApplication: true });
     const { texts, values, unknown } = variables;
     const hasId = 'RAFT_NODE_ID' in texts || values.RAFT_INITIAL_MEMBERS.length === 0;
     must(hasId, 'RAFT_NODE_ID', 'set beside RAFT_INITIAL_MEMBERS');
     const config = applicationConfigOf(variables, environment.NODE_ENV);
-    rejectFaults(openPeerPortFault(config), unknown);
-    return config;
+    const openPort = opensPort ? checkPeerPort(config, unknown) : [];
+    return { ...config, warnings: [...config.warnings, ...openPort] };
   } catch (error) {
     throw error instanceof ConfigError ? refusal('invalid-argument', error.message) : error;
   }

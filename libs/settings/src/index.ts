@@ -12,7 +12,7 @@ export {
 export { describedVariables } from './descriptions.js';
 export { readEmbeddedConfig } from './embedded-config.js';
 export type { Endpoint } from './endpoints.js';
-export { fromEnvironment, sourceOf } from './from-environment.js';
+export { fromEnvironment, fromEnvironmentWithoutPort, sourceOf } from './from-environment.js';
 export { isHost, parseMemberList } from './member-list.js';
 export {
   describeMemory,

@@ -1,7 +1,7 @@
 import { type GivenVariables, plainVariables, withOverrides } from './application-variables.js';
 import { ConfigError } from './config-error.js';
-import { openHttpPortFault } from './open-ports.js';
-import { readVariables, rejectFaults } from './read-variables.js';
+import { checkHttpPort } from './open-ports.js';
+import { readVariables } from './read-variables.js';
 import { type ServerConfig, serverConfigOf } from './server-config.js';
 import { isOfServer, settingNames } from './variables.js';
 
@@ -37,6 +37,6 @@ export function readServedConfig(
 ): ServerConfig {
   const variables = readServedVariables(given);
   const config = serverConfigOf(id, variables, listedHost);
-  rejectFaults(openHttpPortFault(config), variables.unknown);
-  return { ...config, warnings: [...variables.unknown.values(), ...config.warnings] };
+  const openPort = checkHttpPort(config, variables.unknown);
+  return { ...config, warnings: [...variables.unknown.values(), ...config.warnings, ...openPort] };
 }

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { temporaryFolder } from '@quorate/test-kit';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { embed } from '../embed.js';
 import type { Server } from '../options.js';
 import type { StartingNode } from '../server/served-node.js';
@@ -34,6 +34,23 @@ it.each([
   const variables = { ...given, RAFT_VOLUME_DIR };
   await expect(embed({ variables, server, logger })).rejects.toThrow(outcome);
   expect(readdirSync(RAFT_VOLUME_DIR)).toEqual([]);
+});
+
+it.each([
+  [{ ...http, ...peers }, ['HTTP_HOST', 'RAFT_HOST']],
+  [{ ...http, ...peers, ...tokens }, ['RAFT_HOST']],
+  [http, ['HTTP_HOST']],
+  [{}, []],
+])('the start names each port that QUORATE_INSECURE opens: %j gives %j', async (given, names) => {
+  const RAFT_VOLUME_DIR = temporaryFolder(onTestFinished);
+  const server = { start: () => Promise.reject(new Error('passed')) };
+  const variables = { ...given, RAFT_VOLUME_DIR, QUORATE_INSECURE: 'on' };
+  const warn = vi.fn<(text: string) => void>();
+  await expect(embed({ variables, server, logger: { ...logger, warn } })).rejects.toThrow(passed);
+  const named = warn.mock.calls.map(
+    ([text]) => /INSECURE=on allows (\w+).*port \d/.exec(text)?.[1],
+  );
+  expect(named.filter(Boolean)).toEqual(names);
 });
 
 it('a node in memory opens no port, and needs no consent for its hosts', async () => {

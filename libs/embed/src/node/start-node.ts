@@ -26,7 +26,7 @@ export async function startNode(
   options: StartOptions,
 ): Promise<RunningNode> {
   for (const warning of config.warnings) log.warn(warning);
-  checkPorts(config);
+  for (const warning of checkPorts(config)) log.warn(warning);
   const states = Object.values(options.states ?? {});
   const attempt = () => releaseOnFailure(states, () => startOnce(config, log, options));
   return waitingForVolume(attempt, log, options.volumeWaitMs ?? 0);

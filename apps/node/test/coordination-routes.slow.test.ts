@@ -208,6 +208,20 @@ describe('a lock', () => {
     await failure(first(), 409, 'request-ended');
   });
 
+  it('rejects a release without the number of a request that holds it or waits for it', async () => {
+    const [holder, waiter] = [await newLease(n1), await newLease(n1)];
+    const path = (lease: number) => `/locks/numbered?lease=${lease}`;
+    await success(send(n1, `POST ${path(holder)}&request=3`));
+    await failure(send(n1, `POST ${path(waiter)}&request=3&waitMs=1`), 409, 'lock-waiting');
+    await success(send(n2, `DELETE /locks/other?lease=${holder}`));
+    for (const lease of [waiter, holder]) {
+      const release = `DELETE ${path(lease)}`;
+      expect((await failure(send(n2, release), 400)).message).toContain('with request=3');
+      expect(await success(send(n2, `${release}&request=3`))).toMatchObject({ existed: true });
+      expect(await success(send(n2, release))).toMatchObject({ existed: false });
+    }
+  });
+
   it('refuses each kind of write with the token of a former holder', async () => {
     const { token } = await success<LockHolder>(
       send(n1, `POST /locks/fence?lease=${await newLease(n1)}`),

@@ -13,7 +13,7 @@ import {
   type Removed,
   type Written,
 } from '@quorate/contract';
-import { errorBody, HttpError } from '@quorate/http';
+import { badRequest, errorBody, HttpError } from '@quorate/http';
 import {
   refusal,
   toJson,
@@ -86,11 +86,24 @@ export class LockService {
     }
   }
 
-  /** Releases the lock or leaves its queue. Succeeds even if the request has ended. */
+  /**
+   * Releases the lock or leaves its queue. Succeeds even if the request has ended.
+   * @throws HttpError 400 if it lacks the number of a request that remains
+   */
   async release(context: RequestContext, name: string, query: ReleaseQuery): Promise<LockReleased> {
     checkLockName(name);
-    const command = { type: 'release', name, lease: query.lease, request: query.request } as const;
-    return writeEnding(this.kv, this.machine.store, context, command, query);
+    const { lease, request } = query;
+    const command = { type: 'release', name, lease, request } as const;
+    const released = await writeEnding(this.kv, this.machine.store, context, command, query);
+    if (released.existed || request !== 0) return released;
+    // Only after the write is this node sure to have applied every earlier request.
+    const remaining = this.machine.store.locks
+      .requestsOf(lease)
+      .find((other) => other.name === name && other.request !== 0);
+    if (remaining === undefined) return released;
+    throw badRequest(
+      `The lease ${lease} still holds or waits for the lock '${name}', because its request has a number. Nothing was changed. Send the release with request=${remaining.request}.`,
+    );
   }
 
   /** Takes the lock from its holder. */

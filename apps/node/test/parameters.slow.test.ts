@@ -21,6 +21,16 @@ afterAll(() => cluster[Symbol.asyncDispose]());
 const post = (path: string, body: string | Uint8Array<ArrayBuffer>, type: string) =>
   node.fetch(path, { method: 'POST', body: new Blob([body], { type }) });
 
+it.each([
+  ['True', false],
+  ['TRUE', false],
+  ['False', true],
+])('a boolean parameter can be written as %s', async (keysOnly, hasValue) => {
+  await success(node.fetch('/set?key=python&value=1'));
+  const { items } = await success<KeyList>(node.fetch(`/kv?prefix=python&keysOnly=${keysOnly}`));
+  expect(items.map((item) => 'value' in item)).toEqual([hasValue]);
+});
+
 describe('the parameters of a short form', () => {
   it.each([
     ['query and body together', '?key=7', 'value=1+2%2F', form, '1 2/'],

@@ -30,9 +30,12 @@ export function oneOf<const Values extends readonly string[]>(values: Values) {
   return z.enum(values, refusal(`is not one of ${values.join(', ')}`));
 }
 
+const booleans = new Map(Object.entries({ true: true, false: false }));
+
+/** Ignores case, because Python's HTTP clients send `True` and `False`. */
 export function trueOrFalse() {
   return z.preprocess(
-    (given) => (given === 'true' || given === 'false' ? given === 'true' : given),
+    (given) => (typeof given === 'string' ? (booleans.get(given.toLowerCase()) ?? given) : given),
     z.boolean(refusal('is neither true nor false')),
   );
 }

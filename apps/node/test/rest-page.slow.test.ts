@@ -27,6 +27,14 @@ const shown = samplesOf('docs/reference/rest.md', 'output').map(
   (text) => new RegExp(`^${text.trim().replaceAll(/\W/g, '\\$&').replaceAll(/\d+/g, '\\d+')}$`),
 );
 
+/** The `reset` that the page shows, line by line, with any indexes. */
+const reset = new RegExp(
+  RegExp.escape(/^event: reset\n(data: .*\n)+/m.exec(page)![0]).replaceAll(
+    /(?<=\\x3a)\d+/g,
+    '\\d+',
+  ),
+);
+
 /** What each sample prints, in the order of the page. */
 const outputs = [
   ...shown,
@@ -37,7 +45,7 @@ const outputs = [
   /"key":"greeting".*"value":"hello".*"next":null/,
   /"succeeded":true/,
   /"token":\d+.*"value":"host-1".*"existed":true/,
-  /^event: reset$/m,
+  reset,
   /^\{"results":\[\{"index".*"key-not-found".*"existed":false/,
   history,
   /^\{"index":\d+,"term":\d+\}$/,
@@ -66,6 +74,8 @@ it('each curl sample in docs/reference/rest.md gets the answer that the page des
   await stock.add('tea', 5);
   // A prefix that is cut at its `#` would remove this key too.
   await nodes[0]!.fetch('/kv/users', { method: 'PUT' });
+  await nodes[0]!.fetch('/set?key=config/color&value=green');
+  await nodes[0]!.fetch('/set?key=config/size&value=3');
   const lease = await newLease(nodes[0]!);
 
   for (const [at, sample] of samples.entries()) {

@@ -165,7 +165,10 @@ describe('secrets', () => {
   });
 
   it('a new token has the rights of the old token, and the old token is valid until it is withdrawn', async () => {
-    appendFileSync(pathOf('tokens'), 'writer:"a #b/" reader:c/ 3f9c3f9c3f9c3f9c team a # ours\r\n');
+    appendFileSync(
+      pathOf('tokens'),
+      `writer:"a #b/" reader:c/ ${'3f9c'.repeat(8)} team a # ours\r\n`,
+    );
     const lines = () => parseTokenLines(textOf('n1/tokens'));
     const old = lines();
     await init('--replace-tokens', 'App');
@@ -198,12 +201,10 @@ describe('secrets', () => {
     expect([code, errors]).toEqual([2, expect.stringContaining('No token is marked')]);
   });
 
-  it('warns of a line of tokens as a node does, and refuses what a node refuses', async () => {
-    appendFileSync(pathOf('tokens'), 'writer "3f9c3f9c3f9c3f9c" billing\n');
-    expect((await init('--update')).errors).toMatch(/warning: .*line 4 .*quotes/);
-    edit('tokens', '"3f9c3f9c3f9c3f9c"', '3f9c');
+  it('rejects a line of tokens that a node rejects', async () => {
+    appendFileSync(pathOf('tokens'), 'writer 3f9c3f9c3f9c3f9c billing\n');
     const { code, errors } = await init('--update');
-    expect([code, errors]).toEqual([1, expect.stringContaining('fewer than 16 characters')]);
+    expect([code, errors]).toEqual([1, expect.stringContaining('fewer than 32 characters')]);
   });
 
   it('client.sh warns if it is loaded from a copy of the folder', () => {
@@ -280,8 +281,8 @@ describe('a folder of plan 1', () => {
   });
 
   it.each([
-    ['a token was added to a copy', /$/, 'writer 5e0a5e0a5e0a5e0a billing\n', 0, 'line 4'],
-    ['a token was replaced in a copy', /\w+ app/, '5e0a5e0a5e0a5e0a app', 0, 'line 2'],
+    ['a token was added to a copy', /$/, `writer ${'5e0a'.repeat(8)} billing\n`, 0, 'line 4'],
+    ['a token was replaced in a copy', /\w+ app/, `${'5e0a'.repeat(8)} app`, 0, 'line 2'],
     ['a token was withdrawn from an older copy', /.* app\n/, '', 100, 'line 2'],
   ])('lets the user decide if %s', async (_, from, to, age, line) => {
     edit('n2/tokens', from, to);

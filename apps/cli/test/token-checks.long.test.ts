@@ -19,7 +19,7 @@ it('`status` and the metrics name a member with other tokens, and one without an
   const fileWith = (name: string, token: string) => {
     writeFileSync(
       join(folder, name),
-      `operator ${shared} ops\nwriter ${token}-token-0123456789 billing\n`,
+      `operator ${shared} ops\nwriter ${token}-token-0123456789abcdef012345678 billing\n`,
     );
     return join(folder, name);
   };

@@ -31,13 +31,13 @@ describe('a volume that is deleted under a running node', () => {
     const tokens = join(folder, 'tokens');
     writeFileSync(
       tokens,
-      'operator operator-token-0123456789 admin\nreader reader-token-0123456789 backups\n',
+      'operator operator-token-0123456789abcdef012345678 admin\nreader reader-token-0123456789abcdef012345678 backups\n',
     );
     class GuardedNode extends HostedNode {
       override fetch(path: string, init?: RequestInit) {
         return super.fetch(path, {
           ...init,
-          headers: { authorization: 'Bearer operator-token-0123456789' },
+          headers: { authorization: 'Bearer operator-token-0123456789abcdef012345678' },
         });
       }
     }
@@ -54,7 +54,7 @@ describe('a volume that is deleted under a running node', () => {
     const write = await n1.fetch('/kv/a', { method: 'PUT', body: 'lost' });
     expect(await write.text()).toContain('storage-fault');
     const [save, restore] = commandsIn(n1.output).slice(-2);
-    await paste(save!, folder, { QUORATE_TOKEN: 'reader-token-0123456789' });
+    await paste(save!, folder, { QUORATE_TOKEN: 'reader-token-0123456789abcdef012345678' });
 
     await Promise.all(cluster.nodes.map((node) => node.stop()));
     await paste(`${restore} *.snapshot`, folder, n1.environment());

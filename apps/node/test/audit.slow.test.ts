@@ -12,7 +12,9 @@ import { serve } from '../src/server.js';
 import { send } from './coordination-requests.js';
 import { RawChannel } from './raw-channel.js';
 
-const headersOf = (name: string) => ({ authorization: `Bearer ${name}-token-0123456789` });
+const headersOf = (name: string) => ({
+  authorization: `Bearer ${name}-token-0123456789abcdef012345678`,
+});
 
 class GuardedNode extends HostedNode {
   app: INestApplication | undefined;
@@ -42,7 +44,9 @@ beforeAll(async () => {
   const file = join(dir, 'tokens');
   writeFileSync(
     file,
-    tokens.map(([role, name]) => `${role} ${name}-token-0123456789 ${name}\n`).join(''),
+    tokens
+      .map(([role, name]) => `${role} ${name}-token-0123456789abcdef012345678 ${name}\n`)
+      .join(''),
   );
   cluster = await Cluster.start(GuardedNode, 1, { QUORATE_TOKENS_FILE: file });
   node = cluster.nodes[0]!;

@@ -82,7 +82,7 @@ it('a node stops within its limit, although a client stays and its followers han
 
 it('a revoked token gets no more reports', async () => {
   const dir = temporaryFolder(onTestFinished);
-  const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
+  const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b3f9c0a7b1d2e`;
   const headersOf = (name: string) => ({ authorization: `Bearer ${tokenOf(name)}` });
   const grant = (...names: string[]) => {
     writeFileSync(

@@ -28,7 +28,7 @@ import { Channel as NodeChannel } from '../src/gateway/channel.js';
 import { serve } from '../src/server.js';
 import { RawChannel } from './raw-channel.js';
 
-const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
+const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b3f9c0a7b1d2e`;
 const headersOf = (name: string) => ({ authorization: `Bearer ${tokenOf(name)}` });
 const roles = { admin: 'operator', app: 'writer', viewer: 'reader', former: 'writer' };
 

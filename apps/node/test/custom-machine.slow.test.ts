@@ -192,7 +192,7 @@ describe('the server of a custom state machine', () => {
     await expect(serving({ RAFT_NODE_ID: 'n9' })).rejects.toThrow('does not read RAFT_NODE_ID');
 
     const QUORATE_TOKENS_FILE = join(temporaryFolder(onTestFinished), 'tokens');
-    const token = 'k3Jd8sLq0Zx7Vb2Nm5Tw';
+    const token = '3f9c'.repeat(8);
     writeFileSync(QUORATE_TOKENS_FILE, `reader ${token} watcher\n`);
     await serving({ QUORATE_TOKENS_FILE });
     const headers = { authorization: `Bearer ${token}` };
@@ -389,7 +389,7 @@ describe('in a Nest application, the server', () => {
 
 describe("the text of an application's error, which can quote stored data,", () => {
   const secret = 'ann@example.com';
-  const [scoped, unscoped] = ['k3Jd8sLq0Zx7Vb2Nm5Tw', 'p9Xc4vBn7Mq2Lw5Er8Ty'];
+  const [scoped, unscoped] = ['3f9c'.repeat(8), '71ad'.repeat(8)];
 
   function withTokens({ ofServer }: Place) {
     const QUORATE_TOKENS_FILE = join(temporaryFolder(onTestFinished), 'tokens');

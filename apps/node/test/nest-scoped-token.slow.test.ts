@@ -11,7 +11,7 @@ import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 
-const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
+const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b3f9c0a7b1d2e`;
 const scopes = {
   admin: 'operator',
   billing: 'writer:billing/',

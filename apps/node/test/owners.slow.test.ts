@@ -16,16 +16,18 @@ import { send } from './coordination-requests.js';
 
 /** Both teams may use the same keys, so only the names keep them apart. */
 const tokens = `
-writer:shared/ ann-token-of-spring ann
-writer:shared/ ann-token-of-summer ann
-writer:shared/ bob-token-of-spring bob
-operator operator-token-0001 root
-writer nameless-3f9c0a7b1d2e 0123456789abcdef0123456789
+writer:shared/ ann-token-of-spring-0123456789abcdef ann
+writer:shared/ ann-token-of-summer-0123456789abcdef ann
+writer:shared/ bob-token-of-spring-0123456789abcdef bob
+operator operator-token-0001-0123456789abcdef root
+writer app-token-0123456789abcdef012345678 app
 `;
 
 class GuardedNode extends HostedNode {
   override fetch(path: string, init: RequestInit = {}): Promise<Response> {
-    const headers = init.headers ?? { authorization: 'Bearer operator-token-0001' };
+    const headers = init.headers ?? {
+      authorization: 'Bearer operator-token-0001-0123456789abcdef',
+    };
     return super.fetch(path, { ...init, headers });
   }
 }
@@ -47,11 +49,11 @@ const sender =
   (line: string, body: string | object | null = null, headers = {}) =>
     send(follower, line, body, { authorization: `Bearer ${token}`, ...headers });
 type Sender = ReturnType<typeof sender>;
-const ann = sender('ann-token-of-spring');
-const rotated = sender('ann-token-of-summer');
-const bob = sender('bob-token-of-spring');
-const root = sender('operator-token-0001');
-const nameless = sender('nameless-3f9c0a7b1d2e');
+const ann = sender('ann-token-of-spring-0123456789abcdef');
+const rotated = sender('ann-token-of-summer-0123456789abcdef');
+const bob = sender('bob-token-of-spring-0123456789abcdef');
+const root = sender('operator-token-0001-0123456789abcdef');
+const app = sender('app-token-0123456789abcdef012345678');
 
 const leaseOf = async (who: Sender) =>
   (await success<LeaseGranted>(who('POST /leases?ttlMs=600000'))).id;
@@ -63,7 +65,7 @@ const lock = async (who: Sender, name: string, lease: number) =>
 it.each([
   ['another team', bob],
   ['a token without limits', root],
-  ['no name', nameless],
+  ['no name', app],
 ])('no route lets a scoped token use a lease of %s', async (_, other) => {
   const lease = await leaseOf(other);
   const [key, name] = ['shared/key', `shared/lock-${lease}`];
@@ -152,7 +154,7 @@ it('a scoped token can neither use, advance nor close the session of another nam
 it('the same idempotency key is applied once for each limited name, and once for all others', async () => {
   const txn = { then: [{ type: 'increment', key: 'shared/count' }] };
   const sums = [];
-  for (const who of [ann, bob, root, ann, bob, nameless]) {
+  for (const who of [ann, bob, root, ann, bob, app]) {
     const answer = who('POST /txn', txn, { 'idempotency-key': 'k'.repeat(255) });
     sums.push((await success<{ results: [{ value: number }] }>(answer)).results[0].value);
   }
@@ -174,12 +176,12 @@ it('the audit names both sides when a lease or lock of another name is ended, an
   await lock(ann, 'shared/job', foreign);
   await success(root('DELETE /lock-holders/shared/job'));
   await success(root(`DELETE /leases/${own}`));
-  expect(await success(nameless(`DELETE /leases/${foreign}`))).not.toHaveProperty('owner');
+  expect(await success(app(`DELETE /leases/${foreign}`))).not.toHaveProperty('owner');
 
   const lines = follower.output.slice(start).matchAll(/AUDIT n2 +(.+) at \S+: (.+)/g);
   expect(Array.from(lines, ([, who, what]) => `${who}: ${what}`)).toEqual([
     expect.stringMatching(/^root: DELETE \/locks\?name=shared\/job&.* \(owner: ann\): done$/),
     'root: DELETE /lock-holders/shared/job (owner: ann): done',
-    `line 6: DELETE /leases/${foreign} (owner: ann): done`,
+    `app: DELETE /leases/${foreign} (owner: ann): done`,
   ]);
 });

@@ -164,7 +164,7 @@ it('a member that joins from a snapshot has the limits, and refuses the same wri
 
 it('only an operator changes limits, and a scoped token sees only those on its own keys', async () => {
   const file = join(temporaryFolder(onTestFinished), 'tokens');
-  const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b`;
+  const tokenOf = (name: string) => `${name}-3f9c0a7b1d2e4c5f6a8b3f9c0a7b1d2e`;
   const roles = { admin: 'operator', all: 'writer', ann: 'writer:team/ann/' };
   const lines = Object.entries(roles).map(([name, role]) => `${role} ${tokenOf(name)} ${name}\n`);
   writeFileSync(file, lines.join(''));

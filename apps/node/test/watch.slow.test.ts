@@ -247,9 +247,13 @@ it('a page of another origin can resume with a token, until the token is withdra
   await using own = await Cluster.prepare(HostedNode, 1);
   const node = own.nodes[0]!;
   const [file, origin] = [`${node.volumeDir}.tokens`, 'http://localhost:1234'];
-  await writeFile(file, 'operator first-token-0123456789 page\n');
+  await writeFile(file, 'operator first-token-0123456789abcdef012345678 page\n');
   await node.start({ QUORATE_TOKENS_FILE: file, QUORATE_ALLOWED_ORIGINS: origin });
-  const headers = { origin, authorization: 'Bearer first-token-0123456789', 'last-event-id': '1' };
+  const headers = {
+    origin,
+    authorization: 'Bearer first-token-0123456789abcdef012345678',
+    'last-event-id': '1',
+  };
   await failure(node.fetch('/watch?key=a', { headers }), 503, 'not-bootstrapped');
   await success(node.fetch('/bootstrap', { method: 'POST', headers }));
 
@@ -262,6 +266,6 @@ it('a page of another origin can resume with a token, until the token is withdra
   );
   const answer = await node.fetch('/watch?key=a', { headers });
   expect(answer.headers.get('access-control-allow-origin')).toBe(origin);
-  await writeFile(file, 'operator second-token-0123456789 page\n');
+  await writeFile(file, 'operator second-token-0123456789abcdef012345678 page\n');
   expect(await answer.text()).toMatch(/event: progress.*event: end.*"unauthorized"/s);
 });

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { KeyList, LeaseGranted } from '@quorate/contract';
 import { eventually, until } from '@quorate/test-kit';
@@ -19,11 +19,19 @@ interface Seen {
 }
 
 const hold = { RAFT_HOLD_FEATURES: 'on' };
+/** The recorded tokens are too short today. A rotation keeps their names, which own the leases. */
+const rotated = (text: string) => text.replaceAll(/\w+-token-\d+/g, '$&-of-a-later-release');
 const operator = { authorization: 'Bearer root-token-0123456789' };
 
-function send(node: HostedNode, line: string, body?: string, headers: object = operator) {
+function send(
+  node: HostedNode,
+  line: string,
+  body?: string,
+  headers: Record<string, string> = operator,
+) {
   const [method, path] = line.split(' ') as [string, string];
-  return node.fetch(path, { method, headers: { ...headers }, body: body ?? null });
+  const sent = Object.entries(headers).map(([name, value]) => [name, rotated(value)] as const);
+  return node.fetch(path, { method, headers: Object.fromEntries(sent), body: body ?? null });
 }
 
 async function prepare(size: number) {
@@ -41,6 +49,7 @@ async function open(name: string, source: string, env = {}) {
     await restore(`node/${name}`, volumeDir, `127.0.0.1:${node.raftPort}`);
   }
   const access = existsSync(tokens) && { QUORATE_TOKENS_FILE: tokens };
+  if (access) writeFileSync(tokens, rotated(readFileSync(tokens, 'utf8')));
   await node.start({ RAFT_VOLUME_DIR: volumeDir, ...access, ...env });
   await eventually(() => success(send(node, 'GET /kv?prefix=')));
   return { node, seen: JSON.parse(readFileSync(join(folder, 'seen.json'), 'utf8')) as Seen };

@@ -32,9 +32,7 @@ export function compareCopy(draft: Draft, id: string): string[] {
       `${name} ${differences}. It may have been edited. Nothing was changed. In ${draft.dir}, give tokens exactly the lines that are valid today, delete such copies, and run the command again.`,
     );
   }
-  const gains = lacking.map(({ name: owner, number, isNameSafe }) =>
-    isNameSafe ? `${owner} (line ${number})` : `line ${number}`,
-  );
+  const gains = lacking.map(({ name: owner, number }) => `${owner} (line ${number})`);
   const outdated =
     `${name} was older than tokens, and is replaced.` +
     (gains.length > 0

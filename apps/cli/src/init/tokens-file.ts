@@ -11,25 +11,16 @@ export const firstNames = { operator: 'admin', writer: 'app', reader: 'monitorin
 const replacedMark = '# replaced by the next line';
 
 /** @throws Error if a node would refuse the file */
-export function tokenLinesIn(
-  draft: Draft,
-  file: string,
-  warn?: (doubt: string) => void,
-): TokenLine[] {
+export function tokenLinesIn(draft: Draft, file: string): TokenLine[] {
   const text = draft.read(file);
   try {
-    return parseTokenLines(text, { warn });
+    return parseTokenLines(text);
   } catch (cause) {
     throw new Error(
       `A node would reject ${draft.pathOf(file)}: ${messageOf(cause)}. Nothing was changed.`,
       { cause },
     );
   }
-}
-
-/** Leaves out a name that may be a token. */
-function shownName({ name, number, isNameSafe }: TokenLine): string {
-  return isNameSafe ? name : `line ${number}`;
 }
 
 export function createTokens(draft: Draft): void {
@@ -88,7 +79,7 @@ export function withdrawTokens(draft: Draft): string[] {
     (_, index) => !withdrawn.some(({ number }) => number === index + 1),
   );
   draft.write('tokens', kept.join('\n'));
-  return withdrawn.map(shownName);
+  return withdrawn.map(({ name }) => name);
 }
 
 /** Pairs of an old token and the token that replaces it. */
@@ -112,7 +103,7 @@ function chosen(tokens: readonly TokenLine[], list: string): TokenLine[] {
   // The message does not repeat the word, which may be a token.
   const unknown = names.findIndex((name) => !tokens.some((line) => isNamed(line, name)));
   if (unknown !== -1) {
-    const known = new Set(tokens.filter(({ isNameSafe }) => isNameSafe).map(({ name }) => name));
+    const known = new Set(tokens.map(({ name }) => name));
     refuse(
       `Word ${unknown + 1} of the list is not the name of a token. The names are ${[...known].join(', ')}`,
     );

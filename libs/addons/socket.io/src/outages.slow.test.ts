@@ -14,13 +14,13 @@ async function twoReplicas() {
   const file = join(temporaryFolder(onTestFinished), 'tokens');
   writeFileSync(
     file,
-    'writer:topics/socket.io/ token-of-the-servers app\noperator operator-token-0001 root',
+    'writer:topics/socket.io/ token-of-the-servers-0123456789abcdef app\noperator operator-token-0001-0123456789abcdef root',
   );
   class GuardedNode extends HostedNode {
     override fetch(path: string, init: RequestInit = {}): Promise<Response> {
       return super.fetch(path, {
         ...init,
-        headers: { authorization: 'Bearer operator-token-0001' },
+        headers: { authorization: 'Bearer operator-token-0001-0123456789abcdef' },
       });
     }
   }
@@ -31,7 +31,10 @@ async function twoReplicas() {
   onTestFinished(() => cluster[Symbol.asyncDispose]());
   const node = cluster.nodes[0]!;
   const start = () => {
-    const db = connect(node.url, { timeoutMs: 2000, token: 'token-of-the-servers' });
+    const db = connect(node.url, {
+      timeoutMs: 2000,
+      token: 'token-of-the-servers-0123456789abcdef',
+    });
     onTestFinished(() => db.close());
     return startReplica(db, { connectionStateRecovery: {} }, { heartbeatTimeout: 2000 });
   };

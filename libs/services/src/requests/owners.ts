@@ -106,7 +106,7 @@ export class Owners {
 }
 
 function mayUse({ owner }: Pick<Lease, 'owner'>, caller: Principal | undefined): boolean {
-  return !caller?.scope || (owner !== undefined && owner === caller.owner);
+  return !caller?.scope || owner === caller.owner;
 }
 
 /** The leases after an id for which `mayUse` holds, in the order of their ids. */
@@ -115,8 +115,7 @@ export function usableLeases(
   caller: Principal | undefined,
   after: number,
 ): Iterable<Lease> {
-  if (!caller?.scope) return leases.after(after);
-  return caller.owner === undefined ? [] : leases.ownedAfter(caller.owner, after);
+  return caller?.scope ? leases.ownedAfter(caller.owner, after) : leases.after(after);
 }
 
 /** @throws HttpError 403 */

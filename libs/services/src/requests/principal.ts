@@ -6,8 +6,8 @@ import type { KvCommand } from '@quorate/kv';
 export interface Principal {
   readonly name: string;
   readonly role: AccessRole;
-  /** The name as its leases and sessions have it. undefined if they have no owner, which only works without a scope. */
-  readonly owner?: string | undefined;
+  /** The name as its leases and sessions have it. */
+  readonly owner: string;
   /** null if it may use every key. */
   readonly scope: TokenScope | null;
 }

@@ -9,9 +9,9 @@ import type { Principal } from '../requests/principal.js';
 import { createServices } from '../services.js';
 import { route } from './router.js';
 
-const reader: Principal = { name: 'ray', role: 'reader', scope: null };
-const writer: Principal = { name: 'wes', role: 'writer', scope: null };
-const limited: Principal = { ...writer, owner: 'wes', scope: { read: ['a/'], write: ['a/'] } };
+const reader: Principal = { name: 'ray', owner: 'ray', role: 'reader', scope: null };
+const writer: Principal = { name: 'wes', owner: 'wes', role: 'writer', scope: null };
+const limited: Principal = { ...writer, scope: { read: ['a/'], write: ['a/'] } };
 
 async function open(audit = vi.fn()) {
   const store = new KvStateMachine();

@@ -36,7 +36,6 @@ it.each([
   [`${first} operator alice`, /^line 2 does not begin with reader, writer, operator/],
   ['operator', /^line 2 has no token/],
   [`operator ${first}`, /^line 2 has no name/],
-  [`operator ${first}ü alice`, /^the token in line 2 has a character/],
   [`reader ${second} bob\nwriter ${second} bob`, /^line 3 has the same token as line 2/],
   ['', /^there is no valid token in it/],
 ])('names the line and the reason for %j, but never the token', (lines, reason) => {
@@ -54,11 +53,6 @@ it('long names that begin alike are different owners, and fit into a session', (
   expect(Buffer.byteLength(one)).toBeLessThan(255);
 });
 
-function withWarnings(text: string) {
-  const warnings: string[] = [];
-  return { tokens: parseTokens(text, { warn: (warning) => warnings.push(warning) }), warnings };
-}
-
 /** Reads a file as a running node does. */
 function reloaded(text: string) {
   const reports: [string, number][] = [];
@@ -66,26 +60,17 @@ function reloaded(text: string) {
 }
 
 it.each([
-  [`reader ${first} boboperator ${second} alice`, 'without a line end'],
-  [`reader ${first} bob operator sesame alice`, 'without a line end'],
-  [`reader ${first} bob # laptopoperator ${second} alice`, 'line end after its comment'],
-  [`reader ${first} ${second} bob`, 'in the place of the name'],
-  ['operator alice@mail.example sesame1', 'in the place of the name'],
-  [`operator "${first}" alice`, 'quotes'],
-])('%s stays valid, gets a warning, and shows no secret', (line, doubt) => {
-  const { tokens, warnings } = withWarnings(`# tokens\n${line}`);
-  expect(tokens.map(({ digest }) => digest)).toEqual([digestOf(line.split(' ')[1]!)]);
-  expect(warnings).toEqual([expect.stringMatching(`^line 2 .*${doubt}`)]);
-  expect([...warnings, tokens[0]!.name].join()).not.toMatch(/3f9c|a71b|sesame/);
+  'prometheus-eu-west-1',
+  'alice@mail.example',
+  'Büro 2',
+  'NotificationsBackend',
+  'k8s-e2e-s3-sync',
+  'sync@shop-production.iam.gserviceaccount.example',
+  `${first.slice(1)} ${second.slice(1)}`,
+])('the name %s is kept, and owns its leases', (name) => {
+  const text = `#reader ${second} bob\nreader ${first} ${name}`;
+  expect(parseTokens(text)).toMatchObject([{ name, owner: name }]);
 });
-
-it.each(['prometheus-eu-west-1', 'alice@mail.example', 'k8s-operator', 'Büro 2'])(
-  'the name %s is kept without a warning',
-  (name) => {
-    const text = `#reader ${second} bob\nreader ${first} ${name}`;
-    expect(withWarnings(text)).toMatchObject({ tokens: [{ name }], warnings: [] });
-  },
-);
 
 it.each([
   ...[
@@ -94,7 +79,7 @@ it.each([
     'writer billing.',
     'writer teams/billing',
     'writer büro/',
-    'writer tenants/0123456789abcdef/',
+    `writer tenants/${'0'.repeat(32)}/`,
     'writer "Sales and support/"',
     'writer : billing/',
     'writer reader:shared/',
@@ -102,7 +87,7 @@ it.each([
     'writer:my team/',
     'writer:a/ b',
     'writer reader',
-  ].map((start) => [start, 'looks like a prefix']),
+  ].map((start) => [start, 'a colon joins a prefix to its role']),
   ...[
     'writer:team1',
     'writer:a writer:b/',
@@ -131,28 +116,22 @@ it.each([
 );
 
 it.each([
-  ...['alice', 'alice@mail.example', 'BillingServiceProd01'].map((name) => [
-    `operator ${name} ${first}`,
-    'swapped',
-  ]),
   ...[
     'operator  ops team',
-    'operator alice correct-horse-battery-staple',
-    'writer null billing',
-    `writer ${first.slice(0, 15)} billing`,
-  ].map((line) => [line, 'fewer than 16 characters']),
+    'operator alice.smith@subsidiary.company.example Alice Smith',
+    'operator your-secret-token-here admin',
+    `operator alice ${first}`,
+    `operator "${first}" alice`,
+    `operator ${first}ü alice`,
+    `operator \${${first}} alice`,
+    `writer ${first.slice(1)} billing`,
+  ].map((line) => [line, 'fewer than 32 characters, or has one other than']),
+  ['operator PUT_YOUR_OWN_SECRET_ACCESS_TOKEN_HERE alice', 'not replaced'],
   ...[
-    '${TOKEN}',
-    '"${TOKEN}"',
-    'prod-${TOKEN:-}',
-    '$K8S_S3_I18N_TOKEN',
-    '$token',
-    '$(openssl rand -hex 24)',
-    '%TOKEN%',
-    '{{ vault.token }}',
-    '<token>',
-    'PUT_YOUR_TOKEN_HERE',
-  ].map((token) => [`operator ${token} alice`, 'not replaced']),
+    `operator billing-service-of-the-shop-in-europe ${first}`,
+    `reader ${second}0 boboperator ${first} alice`,
+    `reader ${second}0 "${first}", bob`,
+  ].map((line) => [line, 'itself a valid token']),
   ...['team-a writer:a/', 'team-a prefix=a', 'a/* team-a', 'team-a "a/"'].map((name) => [
     `writer ${first} ${name}`,
     'limits nothing',
@@ -164,13 +143,13 @@ it.each([
   const { tokens, reports } = reloaded(text);
   expect(tokens).toMatchObject([{ name: 'bob' }]);
   expect(reports).toEqual([[expect.stringMatching(`^line 2 gives no access.*${cause}`), 2]]);
-  expect(reports.join()).not.toMatch(/3f9c3f9c|horse/);
+  expect(reports.join()).not.toMatch(/3f9c3f9c|a71b|secret|smith/i);
 });
 
-it.each(['$k9Xp2Lq7Zr4Vb1Nm8Tw', 'correct-horse-battery-staple', first.slice(0, 16)])(
+it.each(['k7/Qz+91mWx=4tLp~0aYv.83hRbN_e-c', 'x'.repeat(32), `${first}/`])(
   'the token %s gives access',
   (token) => {
-    expect(withWarnings(`reader ${token} prometheus-eu-west-1`).tokens).toHaveLength(1);
+    expect(parseTokens(`reader ${token} prometheus-eu-west-1`)).toHaveLength(1);
   },
 );
 
@@ -218,24 +197,16 @@ describe('of the tokens in use, an invalid file', () => {
   });
 });
 
-it('a random token in base64 may end with a slash', () => {
-  expect(withWarnings('writer q7Zk/3vBn0Xw8LrT5yHc2Md/ billing')).toMatchObject({
-    tokens: [{ name: 'billing' }],
-    warnings: [],
-  });
-});
-
 describe('the digest of a file', () => {
   const file =
     'reader 7c1f monitoring\nwriter 3f9c billing\nwriter:a/ reader:b/ reader:c/ 1d4e team\n';
   const digestIn = (text: string) =>
-    digestOfAll(parseTokens(text.replaceAll(/\b[\da-f]{4}\b/g, (token) => token.repeat(4))));
+    digestOfAll(parseTokens(text.replaceAll(/\b[\da-f]{4}\b/g, (token) => token.repeat(8))));
 
   it('does not depend on comments, order and spaces', () => {
     const other =
       '# ours\r\nWRITER  3f9c billing # new\r\n\r\nreader 7c1f monitoring\nreader:c/ reader:b/ writer:a/ 1d4e team';
     expect(digestIn(other)).toBe(digestIn(file));
-    expect(digestIn(`${file}reader 9b2d 3f9c`)).toBe(digestIn(`reader 9b2d 3f9c\n${file}`));
   });
 
   it.each([
@@ -252,7 +223,7 @@ describe('the digest of a file', () => {
 });
 
 describe('a line with a scope', () => {
-  const lineWith = (limits: string) => withWarnings(`${limits} ${first} team-a # until May`);
+  const lineWith = (limits: string) => parseTokens(`${limits} ${first} team-a # until May`);
 
   it.each([
     ['writer:a/ reader:b/', 'writer', ['a/', 'b/'], ['a/']],
@@ -260,9 +231,9 @@ describe('a line with a scope', () => {
     ['reader:* writer:app: writer:ä#/', 'writer', [''], ['app:', 'ä#/']],
     ['writer:team1* reader:"team 2"*', 'writer', ['team 2', 'team1'], ['team1']],
     ['reader:"my team, #1"* reader:"\\u002a"', 'reader', ['*', 'my team, #1'], []],
-  ])('%s is read without a warning', (limits, role, read, write) => {
+  ])('%s gives those permissions', (limits, role, read, write) => {
     const tokens = [{ role, name: 'team-a', scope: { read, write }, digest: digestOf(first) }];
-    expect(lineWith(limits)).toMatchObject({ tokens, warnings: [] });
+    expect(lineWith(limits)).toMatchObject(tokens);
   });
 
   it('compares each prefix with one other, so that a full file does not stall a node', () => {
@@ -298,15 +269,6 @@ describe('a line with a scope', () => {
     expect(() => lineWith(limits)).not.toThrow(/3f9c3f9c|a71b/);
   });
 
-  it('stays valid with a name that may be a secret, and gets a warning', () => {
-    const { tokens, warnings } = withWarnings(`writer:a/ ${first} billing-7f3a9c2d1e4b`);
-    expect(tokens).toMatchObject([
-      { scope: { read: ['a/'] }, owner: expect.any(String) as unknown },
-    ]);
-    expect(warnings).toEqual([expect.stringContaining('in the place of the name')]);
-    expect(JSON.stringify([tokens, warnings])).not.toContain('7f3a9c2d1e4b');
-  });
-
   const anyPrefix = fc
     .string({
       unit: fc.oneof(fc.constantFrom(...' #",\\*:\n\u2028'.split('')), anyCharacter),
@@ -319,7 +281,7 @@ describe('a line with a scope', () => {
       /[^ -~]/g,
       (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
     );
-    const { tokens } = lineWith(`writer:${escaped}*`);
+    const tokens = lineWith(`writer:${escaped}*`);
     expect(tokens).toMatchObject([{ name: 'team-a', scope: { write: [prefix] } }]);
   });
 
@@ -340,7 +302,7 @@ describe('a line with a scope', () => {
     const messages: string[] = [];
     let tokens: readonly Token[] = [];
     try {
-      tokens = parseTokens(`writer:${parts.join('')}`, { warn: (text) => messages.push(text) });
+      tokens = parseTokens(`writer:${parts.join('')}`);
     } catch (error) {
       messages.push((error as Error).message);
     }

@@ -1,17 +1,17 @@
 import { hash } from 'node:crypto';
 import { AccessRole, type TokenScope } from '@quorate/contract';
+import { slipIn, tokensIn } from './line-rules.js';
 import { takeScope } from './parse-scope.js';
-import { doubtAbout, hidesLine, slipIn } from './token-warnings.js';
 
 const roles = AccessRole.options;
 type Role = (typeof roles)[number];
 
 export interface Token {
   readonly role: Role;
-  /** Who uses the token; `line 3` if the name in the file may be a secret. */
+  /** Who uses the token. No word of the name is a valid token, so it may be shown. */
   readonly name: string;
-  /** The name as its leases and sessions have it. undefined if they have none, which only works without a scope. */
-  readonly owner: string | undefined;
+  /** The name as its leases and sessions have it. */
+  readonly owner: string;
   /** null if it may use every key. */
   readonly scope: TokenScope | null;
   /** SHA-256 of the token. All digests have the same length, so they can be compared in constant time. */
@@ -24,15 +24,9 @@ export interface TokenLine extends Pick<Token, 'role' | 'name' | 'scope'> {
   /** The text of the role or the scope. */
   readonly rights: string;
   readonly token: string;
-  /** Whether the name can be shown. */
-  readonly isNameSafe: boolean;
 }
 
-type Line = Omit<TokenLine, 'isNameSafe'>;
-
 interface ParseOptions {
-  /** Gets a message for each valid line that is probably not what its author meant. */
-  readonly warn?: ((message: string) => void) | undefined;
   /** Gets each line that can be read, but must give no access. Without it, such a line is an error. */
   readonly skip?: ((message: string, number: number) => void) | undefined;
 }
@@ -76,12 +70,9 @@ export function parseTokens(text: string, options?: ParseOptions): readonly Toke
  */
 export function tokensLeftIn(text: string, inUse: readonly Token[]): readonly Token[] {
   const known = new Map(inUse.map((token) => [token.digest.toString('hex'), token]));
-  // A slip can be a quote or a comma that touches the token.
   const knownIn = (part: string) =>
-    [/\S+/g, /[^\s"',;]+/g]
-      .flatMap((word) => part.match(word) ?? [])
-      .flatMap((word) => known.get(digestOf(word).toString('hex')) ?? []);
-  const readable: Line[] = [];
+    tokensIn(part).flatMap((word) => known.get(digestOf(word).toString('hex')) ?? []);
+  const readable: TokenLine[] = [];
   const unreadable = new Set<Token>();
   for (const [index, whole] of text.split(lineEnd).entries()) {
     try {
@@ -91,7 +82,7 @@ export function tokensLeftIn(text: string, inUse: readonly Token[]): readonly To
       for (const token of knownIn(whole.replace(comment, ''))) unreadable.add(token);
     }
   }
-  const listed = withNameSafety(readable).map(tokenOf);
+  const listed = readable.map(tokenOf);
   // Searching the whole text hashes each of its words, so that comes last.
   const isListed = ({ digest }: Token) => known.has(digest.toString('hex'));
   if (!listed.some(isListed) && knownIn(text).length === 0) return inUse;
@@ -101,24 +92,13 @@ export function tokensLeftIn(text: string, inUse: readonly Token[]): readonly To
   });
 }
 
-function tokenOf({ number, role, token, name, scope, isNameSafe }: TokenLine): Token {
-  return {
-    role,
-    name: isNameSafe ? name : `line ${number}`,
-    // A line gets another number when the file changes, so that number must own nothing. A scoped token needs an owner for its leases.
-    owner: isNameSafe
-      ? ownerOf(name)
-      : scope === null
-        ? undefined
-        : hash('sha256', name).slice(0, 32),
-    scope,
-    digest: digestOf(token),
-  };
+function tokenOf({ role, token, name, scope }: TokenLine): Token {
+  return { role, name, owner: ownerOf(name), scope, digest: digestOf(token) };
 }
 
 /** Like `parseTokens`, for a program that edits the file. */
 export function parseTokenLines(text: string, options: ParseOptions = {}): TokenLine[] {
-  const lines = new Map<string, Line>();
+  const lines = new Map<string, TokenLine>();
   const faults: string[] = [];
   const onSlip: OnSlip = (slip, number) => {
     if (options.skip === undefined) faults.push(`line ${number} is invalid, because ${slip}`);
@@ -126,7 +106,7 @@ export function parseTokenLines(text: string, options: ParseOptions = {}): Token
   };
   for (const [index, whole] of text.split(lineEnd).entries()) {
     if (faults.length === MAX_FAULTS) break;
-    const line = parseLine(whole, index + 1, onSlip, options.warn);
+    const line = parseLine(whole, index + 1, onSlip);
     if (line === null) continue;
     const earlier = lines.get(line.token);
     if (earlier !== undefined) {
@@ -137,41 +117,25 @@ export function parseTokenLines(text: string, options: ParseOptions = {}): Token
   if (faults.length > 0) throw new Error(faults.join('.\n'));
   if (lines.size === 0) throw new Error(`there is no valid token in it. ${example}`);
   if (lines.size > MAX_TOKENS) throw new Error(`it has more than ${MAX_TOKENS} tokens`);
-  return withNameSafety([...lines.values()], options);
+  return [...lines.values()];
 }
 
 /** null if the line gives no access. */
-function parseLine(
-  whole: string,
-  number: number,
-  onSlip: OnSlip,
-  warn?: ParseOptions['warn'],
-): Line | null {
+function parseLine(whole: string, number: number, onSlip: OnSlip): TokenLine | null {
   const { scope, rest, slip: slipInScope } = takeScope(whole, number);
-  const content = rest.replace(comment, '');
-  if (hidesLine(rest.slice(content.length))) {
-    warn?.(
-      `line ${number} seems to lack a line end after its comment. A token in a comment is not valid`,
-    );
-  }
-  const words = Array.from(content.match(/\S+/g) ?? []);
+  const words = Array.from(rest.replace(comment, '').match(/\S+/g) ?? []);
   if (scope === null && words.length === 0) return null;
   const role = scope === null ? parseRole(words.shift(), number) : roleOf(scope);
   const rights = scope === null ? role : whole.slice(0, whole.length - rest.length).trim();
-  if (words.length === 0) throw new Error(`line ${number} has no token. ${example}`);
-  const slip = slipIn(rights, words) ?? slipInScope;
-  if (slip === null) return { number, role, rights, scope, ...parseWords(words, number) };
-  onSlip(slip, number);
-  return null;
-}
-
-function withNameSafety(lines: readonly Line[], { warn }: ParseOptions = {}): TokenLine[] {
-  const tokens = new Set(lines.map(({ token }) => token));
-  return lines.map((line) => {
-    const doubt = doubtAbout(line, tokens);
-    if (doubt !== null) warn?.(`line ${line.number} ${doubt.text}`);
-    return { ...line, isNameSafe: doubt?.nameMayBeSecret !== true };
-  });
+  const [token, ...name] = words;
+  if (token === undefined) throw new Error(`line ${number} has no token. ${example}`);
+  const slip = slipIn(rights, token, name) ?? slipInScope;
+  if (slip !== null) {
+    onSlip(slip, number);
+    return null;
+  }
+  if (name.length === 0) throw new Error(`line ${number} has no name after the token. ${example}`);
+  return { number, role, rights, scope, token, name: name.join(' ') };
 }
 
 /** Every lease and session stores it. Long names that begin alike stay different owners. */
@@ -188,19 +152,6 @@ function parseRole(word: string | undefined, number: number): Role {
     );
   }
   return role;
-}
-
-function parseWords(
-  [token = '', ...name]: readonly string[],
-  number: number,
-): Pick<Line, 'token' | 'name'> {
-  if (!/^[\x21-\x7e]+$/.test(token)) {
-    throw new Error(
-      `the token in line ${number} has a character that HTTP headers cannot have. Use letters and digits`,
-    );
-  }
-  if (name.length === 0) throw new Error(`line ${number} has no name after the token. ${example}`);
-  return { token, name: name.join(' ') };
 }
 
 function roleOf({ write }: TokenScope): Role {

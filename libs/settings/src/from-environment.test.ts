@@ -71,6 +71,11 @@ test('a node without the store warns of each port that QUORATE_INSECURE opens, a
   expect(warnings.join()).toMatch(/allows HTTP_HOST=0.0.0.0 without access tokens.*port 8000/);
 });
 
+test('a mistyped TLS variable also stops a node whose caller replaces the transport', () => {
+  const mistyped = { ...member, RAFT_TLS_ALLOWED_PEER: 'a' };
+  expect(() => fromEnvironmentWithoutPort(mistyped)).toThrow('RAFT_TLS_ALLOWED_PEERS');
+});
+
 test('a peer port on a network address needs TLS or QUORATE_INSECURE=on', () => {
   const open = { ...member, RAFT_HOST: '0.0.0.0' };
   expect(() => fromEnvironment(open)).toThrow(/RAFT_HOST=0.0.0.0 needs TLS.*QUORATE_INSECURE=on/);

@@ -59,8 +59,9 @@ export function fromEnvironment(
 
 /** Like `fromEnvironment`, for a caller that replaces the transport. The peer port never opens. */
 export function fromEnvironmentWithoutPort(environment: Environment) {
-  const withoutTls = Object.entries(environment).filter(([name]) => !name.startsWith('RAFT_TLS_'));
-  return optionsOf(Object.fromEntries(withoutTls), false);
+  const ofTls = settingNames.filter((name) => name.startsWith('RAFT_TLS_'));
+  const unset = Object.fromEntries(ofTls.map((name) => [name, undefined]));
+  return optionsOf({ ...environment, ...unset }, false);
 }
 
 function optionsOf(

@@ -19,8 +19,7 @@ export async function inSlot<T>(url: string, method: string, send: () => Promise
   if (method !== 'GET' && !isBatch) return send();
   const kind = isBatch ? 'batch' : 'read';
   const name = `${kind} ${serverPart.exec(path)?.[0]}`;
-  const requests = running.get(name) ?? new Set();
-  running.set(name, requests);
+  const requests = running.getOrInsertComputed(name, () => new Set());
   while (requests.size >= maxPerNode[kind]) await Promise.race(requests).catch(() => undefined);
   const result: Promise<T> = send().finally(() => requests.delete(result));
   requests.add(result);

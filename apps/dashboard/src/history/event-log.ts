@@ -105,12 +105,7 @@ export class EventLog {
   }
 
   of(node: string): NodeEventLog {
-    let log = this.#nodes.get(node);
-    if (!log) {
-      log = new NodeEventLog(node);
-      this.#nodes.set(node, log);
-    }
-    return log;
+    return this.#nodes.getOrInsertComputed(node, () => new NodeEventLog(node));
   }
 
   /** The entries of all nodes later than `after` and not later than `until`, oldest first. */

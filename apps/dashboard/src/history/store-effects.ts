@@ -47,8 +47,7 @@ class EffectReader {
   }
 
   #add(node: string, t: number, effect: Effect): void {
-    const series = this.byType.get(effect.type) ?? new Series<TimedEffect>(500);
-    this.byType.set(effect.type, series);
+    const series = this.byType.getOrInsertComputed(effect.type, () => new Series<TimedEffect>(500));
     const { last } = series;
     if (last && t - last.since < keptAsOneMs) {
       last.t = t;
@@ -61,8 +60,7 @@ const readers = new WeakMap<NodeHistory, EffectReader>();
 
 /** The latest effects that a node has applied in a period. Those of one type are in the order of time. */
 export function effectsOf(node: NodeHistory, after: number, until: number): TimedEffect[] {
-  const reader = readers.get(node) ?? new EffectReader();
-  readers.set(node, reader);
+  const reader = readers.getOrInsertComputed(node, () => new EffectReader());
   reader.readNew(node);
   return [...reader.byType.values()].flatMap((series) => series.between(after, until));
 }

@@ -38,8 +38,7 @@ export class NodeRoutes {
 
   /** Whether the supervisor may be about to list a new member. Until then, a direct socket could be rejected, with needless advice. */
   awaitsListing(id: string, now: number): boolean {
-    const firstSeenAt = this.#firstSeenAt.get(id) ?? now;
-    this.#firstSeenAt.set(id, firstSeenAt);
+    const firstSeenAt = this.#firstSeenAt.getOrInsert(id, now);
     return this.#hasProxy && !this.#passedOn.has(id) && now - firstSeenAt < listedWithinMs;
   }
 

@@ -10,8 +10,7 @@ export function trackLoweredLimits(
   db: Client,
   items: PrefixLimitList['items'],
 ): ReadonlyMap<string, number> {
-  const lowered = usageByClient.get(db) ?? new Map<string, number>();
-  usageByClient.set(db, lowered);
+  const lowered = usageByClient.getOrInsertComputed(db, () => new Map());
   for (const { prefix, usedBytes, limitBytes } of items) {
     if (limitBytes === null) continue;
     const peakBytes = Math.max(usedBytes, lowered.get(prefix) ?? 0);

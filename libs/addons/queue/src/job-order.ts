@@ -29,8 +29,7 @@ export function inJobOrder<T>(
   kind: Repeatable | null,
   call: () => Promise<T>,
 ): Promise<T> {
-  const jobs = latestByConnection.get(nodesOf(db)) ?? new Map<string, Latest>();
-  latestByConnection.set(nodesOf(db), jobs);
+  const jobs = latestByConnection.getOrInsertComputed(nodesOf(db), () => new Map());
   const name = db.prefix + jobKey;
   const earlier = jobs.get(name);
   const isRepeated = kind !== null && earlier?.kind === kind;

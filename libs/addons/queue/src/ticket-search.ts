@@ -25,8 +25,7 @@ export async function searchTicket(
   id: string,
   deadline: Deadline,
 ): Promise<string[]> {
-  const searches = searchesByClient.get(db) ?? new Map<string, Search>();
-  searchesByClient.set(db, searches);
+  const searches = searchesByClient.getOrInsertComputed(db, () => new Map());
   const latest = searches.get(layout.name);
   const run = async () => {
     await Promise.allSettled([latest?.found]);

@@ -228,10 +228,10 @@ export function publish(
   message: EncodedMessage,
   options: PublishOptions,
 ): Promise<void> {
-  const publishers = publishersByClient.get(db) ?? new Map<string, Publisher>();
-  publishersByClient.set(db, publishers);
-  const publisher =
-    publishers.get(keys.count) ?? new Publisher(db, keys, () => publishers.delete(keys.count));
-  publishers.set(keys.count, publisher);
+  const publishers = publishersByClient.getOrInsertComputed(db, () => new Map());
+  const publisher = publishers.getOrInsertComputed(
+    keys.count,
+    () => new Publisher(db, keys, () => publishers.delete(keys.count)),
+  );
   return publisher.publish(message, options);
 }

@@ -214,8 +214,7 @@ const trimmersByClient = new WeakMap<Client, Map<string, Trimmer>>();
 
 /** All `Topic` objects with the same client, name and limit share one trimmer, so a new object causes no further check. */
 export function trimmerOf(db: Client, keys: TopicKeys, limit: SizeLimit): Trimmer {
-  const trimmers = trimmersByClient.get(db) ?? new Map<string, Trimmer>();
-  trimmersByClient.set(db, trimmers);
+  const trimmers = trimmersByClient.getOrInsertComputed(db, () => new Map());
   const name = `${keys.prefix}${limit}`;
   const trimmer = trimmers.get(name) ?? new Trimmer(db, keys, limit);
   trimmers.delete(name);

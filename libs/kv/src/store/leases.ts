@@ -159,7 +159,7 @@ export class Leases {
 
   bind(key: string, id: number): void {
     if (this.#leaseOfKey.set(key, id)) this.#keyLength += key.length;
-    this.#keysOfLease.set(id, (this.#keysOfLease.get(id) ?? new Set<string>()).add(key));
+    this.#keysOfLease.getOrInsertComputed(id, () => new Set()).add(key);
   }
 
   /** Returns whether the key was bound. */

@@ -7,8 +7,7 @@ export class LockWaits {
   /** Calls `wake` when the request may have got the lock or ended. Returns a function that stops this. */
   add(request: LockRequest, wake: () => void): () => void {
     const id = idOf(request);
-    const calls = this.#byRequest.get(id) ?? new Set();
-    this.#byRequest.set(id, calls.add(wake));
+    const calls = this.#byRequest.getOrInsertComputed(id, () => new Set()).add(wake);
     return () => {
       if (calls.delete(wake) && calls.size === 0) this.#byRequest.delete(id);
     };

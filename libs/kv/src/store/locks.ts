@@ -121,9 +121,7 @@ export class Locks {
         ? { holder: { token, ...waiter }, waiters: [] }
         : { holder: lock.holder, waiters: [...lock.waiters, waiter] },
     );
-    const requests = this.#requestsOfLease.get(lease) ?? [];
-    requests.push({ name, lease, request });
-    this.#requestsOfLease.set(lease, requests);
+    this.#requestsOfLease.getOrInsert(lease, []).push({ name, lease, request });
     this.#requests++;
     this.#bytes += lockRequestCost(name, value);
   }

@@ -27,9 +27,7 @@ export class RecentEffects {
       const at = (this.#next + age) % length;
       const [index = 0, effect] = [this.#indexes[at], this.#effects[at]];
       if (effect === undefined || index < from || index > to) continue;
-      const effects = found.get(index) ?? [];
-      effects.push(effect);
-      found.set(index, effects);
+      found.getOrInsert(index, []).push(effect);
     }
     return found;
   }

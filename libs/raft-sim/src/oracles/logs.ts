@@ -68,9 +68,7 @@ export class Logs {
   }
 
   private placedIn(clusterId: string | null): Map<number, Placed> {
-    const known = this.placed.get(clusterId) ?? new Map<number, Placed>();
-    this.placed.set(clusterId, known);
-    return known;
+    return this.placed.getOrInsertComputed(clusterId, () => new Map());
   }
 
   private onlyAppends({ subject: { id, core }, before, effects }: Step): void {

@@ -202,9 +202,7 @@ export const storageFaults: readonly Planted[] = [
         return { ...file, close };
       };
       const openSynced = (path: string) => {
-        const file = open.get(path) ?? openOnce(path);
-        open.set(path, file);
-        return file;
+        return open.getOrInsertComputed(path, () => openOnce(path));
       };
       return { ...wrappedFiles(files, (file) => file), openSynced };
     }),

@@ -319,9 +319,7 @@ export class Network implements Wire<NetworkTransport> {
   }
 
   private streamFrom(end: NetworkEnd): Stream {
-    const stream = this.streams.get(end) ?? new Stream();
-    this.streams.set(end, stream);
-    return stream;
+    return this.streams.getOrInsertComputed(end, () => new Stream());
   }
 }
 

@@ -154,8 +154,7 @@ export class Tenure {
     return configuration.members
       .filter(({ id }) => contacts.has(id))
       .map(({ id, role }) => {
-        const since = this.seenSince.get(id) ?? now;
-        this.seenSince.set(id, since);
+        const since = this.seenSince.getOrInsert(id, now);
         return { id, role, silentMs: Math.min(contacts.get(id) ?? Infinity, now - since) };
       });
   }

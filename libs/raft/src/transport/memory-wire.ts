@@ -123,7 +123,7 @@ export class MemoryWire<T extends Endpoint> implements Wire<T> {
       [one, other],
       [other, one],
     ] as const) {
-      this.cuts.set(from, (this.cuts.get(from) ?? new Set()).add(to));
+      this.cuts.getOrInsertComputed(from, () => new Set()).add(to);
     }
   }
 

@@ -134,8 +134,6 @@ export class Sender {
 function sharedJson(): (change: StoreChange) => string {
   const known = new Map<StoreChange, string>();
   return (change) => {
-    const json = known.get(change) ?? changeJson(change);
-    known.set(change, json);
-    return json;
+    return known.getOrInsertComputed(change, () => changeJson(change));
   };
 }

@@ -36,10 +36,17 @@ export class Workspace implements Contents {
 
   private readonly changes: WritableContents = {
     keyed: (object) =>
-      getOrAdd(this.keyedChanges, object, () => new KeyedChanges(this.keyed(object), asStored)),
+      this.keyedChanges.getOrInsertComputed(
+        object,
+        () => new KeyedChanges(this.keyed(object), asStored),
+      ),
     list: (array) =>
-      getOrAdd(this.listChanges, array, () => new ListChanges(this.list(array), asStored)),
-    leaf: (object) => getOrAdd(this.leaves, object, () => ({ value: this.leaf(object).value })),
+      this.listChanges.getOrInsertComputed(
+        array,
+        () => new ListChanges(this.list(array), asStored),
+      ),
+    leaf: (object) =>
+      this.leaves.getOrInsertComputed(object, () => ({ value: this.leaf(object).value })),
   };
 
   constructor(private readonly root: object) {
@@ -102,12 +109,6 @@ export class Workspace implements Contents {
   leaf(object: object): Readonly<Leaf> {
     return this.leaves.get(object) ?? ownContents.leaf(object);
   }
-}
-
-function getOrAdd<T>(map: Map<object, T>, key: object, create: () => T): T {
-  let value = map.get(key);
-  if (value === undefined) map.set(key, (value = create()));
-  return value;
 }
 
 /** Reads an object, a Map or a Set of the state, and notes the path of each object that it returns. */

@@ -83,8 +83,7 @@ export class KeyedResults<Result> {
   private add(result: KeyedResult<Result>): void {
     const { key, owner = '' } = result;
     this.byKey.set(key, result);
-    const keys = this.byOwner.get(owner) ?? new FifoMap<string, null>();
-    this.byOwner.set(owner, keys.set(key, null));
+    this.byOwner.getOrInsertComputed(owner, () => new FifoMap()).set(key, null);
     this.bytes += keyOverheadBytes + key.length;
   }
 

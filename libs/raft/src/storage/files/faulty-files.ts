@@ -44,9 +44,7 @@ export class FaultyFiles implements VolumeFiles {
     const { random } = this.options;
     const survivors = new Map<FaultyNode, FaultyNode>();
     const survivor = (node: FaultyNode): FaultyNode => {
-      const left = survivors.get(node) ?? node.after(after, random);
-      survivors.set(node, left);
-      return left;
+      return survivors.getOrInsertComputed(node, () => node.after(after, random));
     };
     const directories = new Map<string, FaultyDirectory>();
     for (const [path, directory] of this.directories) {

@@ -141,9 +141,7 @@ async function removeOwnLock(files: VolumeFiles, path: string, mine: Buffer): Pr
 }
 
 function locksOf(files: VolumeFiles): Set<string> {
-  const locks = held.get(files) ?? new Set();
-  held.set(files, locks);
-  return locks;
+  return held.getOrInsertComputed(files, () => new Set());
 }
 
 /** @throws StorageError `in-use` if the holder runs, or if this machine cannot find out */

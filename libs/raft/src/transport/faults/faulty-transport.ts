@@ -126,8 +126,7 @@ export class FaultyTransport implements Transport {
       this.lose(passing, `the limit of ${MAX_HELD} delayed messages is reached`);
       return;
     }
-    const line = this.lines[direction].get(peer) ?? new DelayLine();
-    this.lines[direction].set(peer, line);
+    const line = this.lines[direction].getOrInsertComputed(peer, () => new DelayLine());
     line.add(delayMs, () => {
       // A cut also loses messages that were delayed when it began.
       const cutBy = this.faults.cutBy(peer, direction);

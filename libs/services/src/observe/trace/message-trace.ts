@@ -109,12 +109,7 @@ export class MessageTrace {
   }
 
   #filter(peer: string): MessageFilter {
-    let filter = this.#filters.get(peer);
-    if (filter === undefined) {
-      filter = new MessageFilter();
-      this.#filters.set(peer, filter);
-    }
-    return filter;
+    return this.#filters.getOrInsertComputed(peer, () => new MessageFilter());
   }
 }
 

@@ -79,7 +79,7 @@ export class ClusterWatch {
     }, lookIntervalMs).unref();
     const stop = () => clearInterval(timer);
     if (node.internals.closing.aborted) stop();
-    node.internals.onClosing(stop);
+    node.internals.closing.addEventListener('abort', stop);
     detached?.addEventListener('abort', stop);
   }
 }

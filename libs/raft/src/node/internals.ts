@@ -11,8 +11,6 @@ export interface NodeInternals {
   readonly options: RaftNodeOptions<unknown>;
   /** Aborts when the node begins to close. */
   readonly closing: AbortSignal;
-  /** Calls `stop` when `closing` aborts. Each state needs such a call, and Node.js warns about a signal with many listeners. */
-  onClosing(stop: () => void): void;
   /** The node's clock, which is simulated in a simulation. */
   readonly clock: Scheduler;
   /** The timeout of a call that names none. */

@@ -152,7 +152,7 @@ class Mover {
     private readonly proposer: Proposer,
     private readonly log: { isFeatureOn(): boolean; isFormer(): boolean },
   ) {
-    proposer.node.internals.onClosing(() => this.cancelTimer?.());
+    proposer.node.internals.closing.addEventListener('abort', () => this.cancelTimer?.());
   }
 
   /** Why this replica may still need the option, although all members are upgraded. null if it does not need it. */

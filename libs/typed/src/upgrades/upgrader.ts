@@ -40,7 +40,7 @@ export class Upgrader {
     private readonly proposer: Proposer,
     private readonly changes: ChangeSender,
   ) {
-    proposer.node.internals.onClosing(() => this.cancelTimer?.());
+    proposer.node.internals.closing.addEventListener('abort', () => this.cancelTimer?.());
   }
 
   get isBusy(): boolean {

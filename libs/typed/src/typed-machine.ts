@@ -104,9 +104,14 @@ export class TypedMachine implements StateMachine<TypedResult> {
     return this.stored.fields !== null && done < this.definition.lastMigration;
   }
 
-  /** Whether the state needs a migration that this program has, or one that it should have. */
+  /**
+   * Whether the state needs a migration that this program has, or one that it should have. It is
+   * also asked during a replay, so it must not set `completeFields`: a later entry may still create
+   * an object that lacks fields.
+   */
   get needsUpgrade(): boolean {
-    return this.needsMigration || (this.needsInitial && missingMigration(this) !== null);
+    if (this.needsMigration) return true;
+    return this.stored.fields !== this.completeFields && missingMigration(this) !== null;
   }
 
   get unreadiness(): string | null {

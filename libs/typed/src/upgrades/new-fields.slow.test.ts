@@ -203,11 +203,31 @@ it('a migration can use a field that an earlier release has removed, and that it
   expect(release(removed, { tags: [] }, { migrations }).stored.root).toEqual({ tags: [2] });
 });
 
-it('a field that a migration deletes against its own initial state stays deleted, with a warning', () => {
+it('the last migration of a release fails if the state then lacks a top-level field of its initial state', () => {
+  const first = release(null, { max: '100' });
+  const deletes = { 1: compatible((s: { max?: string }) => delete s.max) };
+  const message = expect.stringMatching(/migration 1 failed.*lacks the field max/) as string;
+  expect(() => release(first, { max: 100 }, { migrations: deletes })).toThrow(
+    expect.objectContaining({ code: 'migration-failed', message }),
+  );
+  const others = { ...deletes, 2: compatible(() => undefined) };
+  expect(() => release(first, { max: 100 }, { migrations: others })).toThrow('migration 2 failed');
+  const migrations = { ...deletes, 2: compatible((s: { max: number }) => (s.max = 50)) };
+  expect(release(first, { max: 100 }, { migrations }).stored.root).toEqual({ max: 50 });
+});
+
+it('a nested field that is not added causes a warning, also after a replay without a snapshot', () => {
   const warned = expectWarnings();
-  const migrations = { 1: compatible((s: { rum?: number }) => delete s.rum) };
-  expect(release(release(null, { rum: 1 }), { rum: 1 }, { migrations }).stored.root).toEqual({});
-  expect(warned).toHaveBeenCalledWith(expect.stringContaining('field rum'), 'QuorateWarning');
+  const machine = machineOf(new (Replicated({ terms: { min: 1, max: 100 } }, {}))());
+  log(machine, nextStep(machineOf(new (Replicated({ terms: null }, {}))())));
+  // A replica asks this while it replays.
+  expect(machine.needsUpgrade).toBe(false);
+  const workspace = new Workspace(machine.stored.root);
+  workspace.run((state) => _.set(state as object, 'terms', { min: 1 }));
+  log(machine, { patch: workspace.patch() });
+  if (machine.needsInitial) log(machine, nextStep(machine));
+  expect(machine.stored.root).toEqual({ terms: { min: 1 } });
+  expect(warned).toHaveBeenCalledWith(expect.stringContaining('terms.max'), 'QuorateWarning');
 });
 
 it('all replicas read the same random initial values before any action, also those of a later release', async () => {

@@ -40,8 +40,18 @@ export function addNewFields(view: unknown, release: Release): string[] {
   ];
 }
 
-/** The same for the nested fields, once the view has had the last migration of the release. */
+/**
+ * The same for the nested fields, once the view has had the last migration of the release.
+ * @throws Error if the view lacks a top-level field, which the release would read as undefined
+ */
 export function addAfterMigrations(view: unknown, { definition, stored }: Release): string[] {
+  const names = kindOf(definition.initial) === 'Object' ? Object.keys(definition.initial) : [];
+  const missing = names.find((name) => !Object.hasOwn(view as object, name));
+  if (missing !== undefined) {
+    throw new Error(
+      `the state then lacks the field ${missing}, which the initial state has. Set that field in this migration, or remove it from the initial state`,
+    );
+  }
   return addNested(newShapes(view, definition, stored.fields ?? new Set(), true));
 }
 

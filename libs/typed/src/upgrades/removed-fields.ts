@@ -2,7 +2,6 @@
  * A field at the top that a migration has removed is a new field again for later releases. `StoredState.fields` never loses
  * a name, so it gets one mark for the removal, and one for the return.
  */
-import { warnOnce } from '@quorate/raft/typed-support';
 import type { Definition } from '../definition.js';
 
 const [removed, returned] = ['\0removed', '\0returned'];
@@ -12,15 +11,8 @@ type Removal = readonly [name: string, migration: number];
 
 /** @param names of the fields that a migration of this release has deleted */
 export function marksOfRemovals(names: readonly string[], definition: Definition): string[] {
-  const isInitial = (name: string) => Object.hasOwn(definition.initial, name);
-  const kept = names.find(isInitial);
-  if (kept !== undefined) {
-    warnOnce(
-      `A migration has deleted the field ${kept}, which the initial state has. If the state needs it, add it in a further migration.`,
-    );
-  }
   return names
-    .filter((name) => !isInitial(name))
+    .filter((name) => !Object.hasOwn(definition.initial, name))
     .map((name) => removed + JSON.stringify([name, definition.lastMigration] satisfies Removal));
 }
 

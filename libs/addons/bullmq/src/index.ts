@@ -41,9 +41,9 @@ export interface BackendOptions {
  * BullMQ that is newer than the tested version, this function checks the parts of BullMQ that it
  * relies on, and warns if they differ.
  *
- * One client cannot open a queue with two connections that differ in their Redis server or
- * database, because they would share their jobs. Give each its own `prefix`. `connection: {}`
- * matches any other.
+ * A `connection` with a Redis database other than 0 needs a `prefix`. One client also cannot open a
+ * queue with two connections that differ in their Redis server or database, because they would
+ * share their jobs. Give each its own `prefix`. `connection: {}` matches any other.
  *
  * Besides those in the manual, there are these differences from Redis:
  * - Calls from different processes can conflict, for example on a job's progress, a rate limiter or
@@ -87,8 +87,7 @@ export function createBackend(db: Client, settings: BackendOptions = {}): bullmq
   );
   checkPeers('bullmq');
   checkAssumptions();
-  const queues = queuesOfClients.get(db) ?? new OpenQueues(db);
-  queuesOfClients.set(db, queues);
+  const queues = queuesOfClients.getOrInsertComputed(db, () => new OpenQueues(db));
   return (name, options, flags) => {
     const role = roleOf(name, flags);
     if (role === 'worker') guardSandboxes(options);

@@ -2,14 +2,14 @@ import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { FlowProducer, Queue, QueueEvents, type QueueOptions, Worker } from 'bullmq';
 import { expect, it, onTestFinished } from 'vitest';
 import { createBackend } from './index.js';
-import { checkSameDatabase } from './redis-databases.js';
+import { checkDatabase } from './redis-databases.js';
 
 const newClient = oneNode();
 const sentinels = [{ host: 'one' }, { host: 'two' }];
 
 function openBoth(first: object, second: object): void {
   const db = newClient();
-  for (const connection of [first, second]) checkSameDatabase(db, 'bull:mail', connection);
+  for (const connection of [first, second]) checkDatabase(db, 'shop', 'mail', connection);
 }
 
 it.each([
@@ -47,6 +47,20 @@ it.each([
   expect(() => openBoth(first, second)).not.toThrow();
 });
 
+it.each([
+  { db: 1 },
+  { host: 'eu', db: '10' },
+  { url: 'redis://eu/1' },
+  { url: 'redis://eu?db=1' },
+  { options: { database: 1 } },
+  { sentinels, name: 'eu', db: 1 },
+])('rejects the connection %j without a prefix, whatever other processes open', (connection) => {
+  const open = () => new Queue('mail', { connection }, createBackend(newClient()));
+  expect(open).toThrow(
+    /database 10?, .* remove the database number.*keeps the stored jobs.*prefix/,
+  );
+});
+
 it('names both databases, without their credentials', () => {
   const open = () => openBoth({ url: 'redis://ann:secret@eu/1' }, { host: 'us', password: 'x' });
   expect(open).toThrow('connections eu:6379/1 and us:6379/0.');
@@ -54,14 +68,14 @@ it('names both databases, without their credentials', () => {
 
 it('remembers the last 10,000 queues', () => {
   const db = newClient();
-  for (let i = 0; i <= 10_000; i++) checkSameDatabase(db, `q${i}`, { db: 1 });
-  expect(() => checkSameDatabase(db, 'q1', { db: 2 })).toThrow('q1');
-  expect(() => checkSameDatabase(db, 'q0', { db: 2 })).not.toThrow();
+  for (let i = 0; i <= 10_000; i++) checkDatabase(db, 'shop', `q${i}`, { db: 1 });
+  expect(() => checkDatabase(db, 'shop', 'q1', { db: 2 })).toThrow('q1');
+  expect(() => checkDatabase(db, 'shop', 'q0', { db: 2 })).not.toThrow();
 });
 
 it("no class of BullMQ reaches another tenant's queue, unless a prefix keeps them apart", async () => {
   const db = newClient();
-  const [ann, bob] = [{ connection: { db: 1 } }, { connection: { db: 2 } }];
+  const [ann, bob] = [{ connection: { host: 'eu' } }, { connection: { host: 'us' } }];
   const backend = (keyPrefix = 'shop/') => createBackend(db.withPrefix(keyPrefix));
   const count = async (name: string, options: QueueOptions, keyPrefix?: string) => {
     const queue = new Queue(name, options, backend(keyPrefix));

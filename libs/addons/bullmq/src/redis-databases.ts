@@ -4,6 +4,7 @@
 import type { Client } from '@quorate/client';
 import { isObject, must, nodesOf } from '@quorate/client/internals';
 
+export const defaultPrefix = 'bull';
 /** A client remembers this many queues, also closed ones. Then it forgets the earliest. */
 const maxQueues = 10_000;
 const loopbackAddresses = new Set(['127.0.0.1', '::1', '[::1]']);
@@ -12,16 +13,21 @@ const loopbackAddresses = new Set(['127.0.0.1', '::1', '[::1]']);
 const databasesOfClients = new WeakMap<object, Map<string, string>>();
 
 /**
- * @param queue the queue's name, with BullMQ's prefix
- * @throws QuorateError `invalid-argument` if the queue was opened with another Redis database
+ * No process sees the queues of another, so the default prefix is reserved for database 0.
+ * @throws QuorateError `invalid-argument` if the queue could merge with that of another database
  */
-export function checkSameDatabase(db: Client, queue: string, connection: unknown): void {
+export function checkDatabase(db: Client, prefix: string, name: string, connection: unknown): void {
   const database = databaseOf(connection);
   if (database === null) return;
-  const databases = databasesOfClients.get(nodesOf(db)) ?? new Map<string, string>();
+  const number = Number(database.split('/').at(-1)) || 0;
+  must(
+    number === 0 || prefix !== defaultPrefix,
+    `The queue '${name}' is opened with the Redis database ${number}, which Quorate ignores, so it would share its jobs with the same queue of any other database. If you use only one database, remove the database number (db) from the connection, which keeps the stored jobs. Otherwise, give each database its own BullMQ option prefix, which starts an empty queue.`,
+  );
+  const queue = `${prefix}:${name}`;
+  const databases = databasesOfClients.getOrInsertComputed(nodesOf(db), () => new Map());
   const key = JSON.stringify([db.prefix, queue]);
-  const first = databases.get(key) ?? database;
-  databasesOfClients.set(nodesOf(db), databases.set(key, first));
+  const first = databases.getOrInsert(key, database);
   must(
     first === database,
     `The queue '${queue}' is opened with the Redis connections ${first} and ${database}. Quorate ignores them, so each one's workers would get the other's jobs. Give each its own BullMQ option prefix. If they are meant to be one queue, pass connection: {}.`,
@@ -49,7 +55,8 @@ function databaseOf(connection: unknown): string | null {
   const path = firstOf(server.path);
   const host = firstOf(url?.hostname, server.host)?.toLowerCase();
   const port = firstOf(url?.port, server.port);
-  const number = firstOf(url?.pathname.slice(1), connection.db, connection.database);
+  const ofUrl = firstOf(url?.pathname.slice(1), url?.searchParams.get('db'));
+  const number = firstOf(ofUrl, connection.db, connection.database);
   if ((path ?? host ?? port ?? number) === undefined) return null;
   const name = host === undefined || loopbackAddresses.has(host) ? 'localhost' : host;
   return `${path ?? `${name}:${port ?? 6379}`}/${number ?? 0}`;

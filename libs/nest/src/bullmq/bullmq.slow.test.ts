@@ -141,9 +141,9 @@ describe('a leftover connection beside a configKey', () => {
   });
 });
 
-describe('a queue with two Redis databases', () => {
-  const eu = { connection: { ...connection, db: 1 } };
-  const us = { connection: { ...connection, db: 2 } };
+describe('a queue with two Redis servers', () => {
+  const eu = { connection: { path: `${connection.path}-eu` } };
+  const us = { connection: { path: `${connection.path}-us` } };
   const mail = (options = {}) => BullModule.registerQueue({ name: 'mail', ...options });
   const rejection = /'bull:mail' is opened with the Redis connections/;
   @Processor('mail', us as object)

@@ -25,7 +25,7 @@ import { clientListOf, metaOf } from '../queries/queue.js';
 import type { Range } from '../queries/ranges.js';
 import * as schedulers from '../queries/schedulers.js';
 import type { QueueAccess } from '../queue-access.js';
-import { checkSameDatabase } from '../redis-databases.js';
+import { checkDatabase, defaultPrefix } from '../redis-databases.js';
 import * as change from '../rules/change.js';
 import { holderOf, release } from '../rules/deduplication.js';
 import type { Failure } from '../rules/failure.js';
@@ -73,9 +73,9 @@ export class Backend extends EventEmitter implements IQueueBackend {
     removeJobsWhenFull = false,
   ) {
     super();
-    this.#prefix = options.prefix ?? 'bull';
+    this.#prefix = options.prefix ?? defaultPrefix;
     this.qualifiedName = `${this.#prefix}:${name}`;
-    if (role !== 'flows') checkSameDatabase(queues.db, this.qualifiedName, options.connection);
+    if (role !== 'flows') checkDatabase(queues.db, this.#prefix, name, options.connection);
     this.keys = new QueueKeys(this.#prefix).getKeys(name);
     this.#connection = new Connection(queues, this.qualifiedName, role, (error) => {
       if (this.listenerCount('error') > 0) this.emit('error', error);
@@ -127,10 +127,10 @@ export class Backend extends EventEmitter implements IQueueBackend {
     const key = `${prefix}:${name}`;
     if (this.#siblings.size > maxSiblings) this.#siblings.clear();
     const options = { prefix, connection: this.options.connection ?? {} };
-    const sibling =
-      this.#siblings.get(key) ?? new Backend(this.#connection.queues, name, options, 'sibling');
-    this.#siblings.set(key, sibling);
-    return sibling;
+    return this.#siblings.getOrInsertComputed(
+      key,
+      () => new Backend(this.#connection.queues, name, options, 'sibling'),
+    );
   }
 
   waitUntilReady(): Promise<void> {

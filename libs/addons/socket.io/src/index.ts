@@ -53,8 +53,8 @@ const optionNames = ['topic', 'keepMs', 'onError', 'heartbeatInterval', 'heartbe
  * - Its `socket.data` holds a value that cannot be sent. `onError` names that value.
  *
  * A server that starts lets its first sockets wait until the other servers know it, so that
- * requests miss none of them. If the cluster does not respond, that wait ends five seconds after
- * the start.
+ * requests miss none of them. If the cluster is full or does not respond, that wait ends five
+ * seconds after the start.
  *
  * A browser gets an event as it would from its own server, with your `parser`. Acknowledgements,
  * `socket.data` and the arguments of `serverSideEmit` keep JSON, `undefined`, every number, binary
@@ -106,8 +106,7 @@ export function createAdapter(
 
   // socket.io calls this with `new`, so it cannot be an arrow function.
   return function (nsp) {
-    const relay = relays.get(nsp.server) ?? newRelay(nsp.server);
-    relays.set(nsp.server, relay);
+    const relay = relays.getOrInsertComputed(nsp.server, () => newRelay(nsp.server));
     return new TopicAdapter(nsp, relay);
   };
 }

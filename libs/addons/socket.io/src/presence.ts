@@ -1,5 +1,5 @@
-import type { Client, Entry, WatchEvent } from '@quorate/client';
-import { hasCode, retry, withoutOrder } from '@quorate/client/internals';
+import type { Client, Entry, Lease, WatchEvent } from '@quorate/client';
+import { hasCode, kindOf, retry, withoutOrder } from '@quorate/client/internals';
 import { keysOf, writtenIn } from '@quorate/topic/internals';
 import { answersPrefix } from './answers/format.js';
 import type { Report } from './reporter.js';
@@ -10,6 +10,7 @@ import type { Report } from './reporter.js';
  */
 const [live, lost] = ['live', 'lost'];
 const announceOptions = { timeoutMs: 500 };
+const retryOptions = { firstMs: 500, mayRepeat: (error: unknown) => !hasCode(error, 'closed') };
 
 interface OwnServer {
   readonly topicName: string;
@@ -29,11 +30,16 @@ interface Listener {
 /**
  * Each server has one key under a lease, and watches the keys of the others.
  * The same watch brings the answers to its requests, so it gets a server's last answer before it learns that the server has left.
+ *
+ * A full store rejects keys, but has a reserve for locks. So a server without a key holds or awaits
+ * the lock `unlisted`, which tells all servers that their list is incomplete.
  */
 export class Presence {
-  /** The ids of the other servers; null until this server has joined them. An outage leaves the list as it was. */
+  /** The ids of the other servers; null while any server, including this one, is not listed. An outage changes nothing. */
   others: readonly string[] | null = null;
   readonly #ids = new Set<string>();
+  #hasUnlisted = false;
+  readonly #unlistedLock: string;
   readonly #serversPrefix: string;
   readonly #answersPrefix: string;
 
@@ -43,14 +49,14 @@ export class Presence {
     private readonly listener: Listener,
     private readonly report: Report,
   ) {
+    this.#unlistedLock = `${keysOf(own.topicName).prefix}unlisted`;
     this.#serversPrefix = `${keysOf(own.topicName).prefix}servers/`;
     this.#answersPrefix = answersPrefix(own.topicName, own.id);
   }
 
   /** Resolves when the signal has aborted or the client has closed. The key is then removed, or left to expire. */
   async run(ended: AbortSignal): Promise<void> {
-    const mayRepeat = (error: unknown) => !hasCode(error, 'closed');
-    const options = { signal: ended, firstMs: 500, mayRepeat, onRetry: this.report };
+    const options = { ...retryOptions, signal: ended, onRetry: this.report };
     // When the lease is lost, the server takes a new lease and writes its key again.
     while (!ended.aborted) {
       try {
@@ -80,15 +86,15 @@ export class Presence {
     const { id, leaseMs } = this.own;
     const lease = await this.db.lease({ ttlMs: leaseMs, signal: ended });
     const signal = AbortSignal.any([ended, lease.signal]);
-    const write = () => this.db.set(this.#serversPrefix + id, live, { lease, signal });
-    const watched = { prefix: [this.#serversPrefix, this.#answersPrefix] };
+    const prefix = [this.#serversPrefix, this.#answersPrefix];
+    const watched = { prefix, lock: this.#unlistedLock };
     try {
-      await write();
+      await this.#writeKey(lease, signal);
       for await (const event of this.db.watch(watched, { signal })) {
         const answers = writtenIn(event).filter(({ key }) => key.startsWith(this.#answersPrefix));
         if (answers.length > 0) await this.listener.onAnswers(answers, ended);
         this.#updateServers(event);
-        if (!this.#ids.has(id)) await write();
+        if (!this.#ids.has(id)) await this.#writeKey(lease, signal);
       }
     } finally {
       // A lease whose renewal has failed is not revoked, so the key stays until it expires or the next lease takes it over.
@@ -96,21 +102,36 @@ export class Presence {
     }
   }
 
+  async #writeKey(lease: Lease, signal: AbortSignal): Promise<void> {
+    const write = () => this.db.set(this.#serversPrefix + this.own.id, live, { lease, signal });
+    try {
+      await write();
+    } catch (error) {
+      if (kindOf(error) !== 'refused-for-now') throw error;
+      this.others = null;
+      this.report(error);
+      const untilWritten = () => retry(write, { ...retryOptions, signal, onRetry: this.report });
+      await this.db.lock(this.#unlistedLock, untilWritten, { lease, signal });
+    }
+  }
+
   #updateServers(event: WatchEvent): void {
     const isServer = (key: string) => key.startsWith(this.#serversPrefix);
     const idIn = (key: string) => key.slice(this.#serversPrefix.length);
     if (event.type === 'reset') {
+      this.#hasUnlisted = event.locks.length > 0;
       this.#ids.clear();
       for (const { key } of event.items) if (isServer(key)) this.#ids.add(idIn(key));
     }
     for (const change of event.type === 'change' ? event.changes : []) {
+      if (change.type === 'lock') this.#hasUnlisted = change.holder !== null;
       if (change.type === 'lock' || !isServer(change.key)) continue;
       if (change.type === 'set') {
         this.#ids.add(idIn(change.key));
         if (change.entry.value === lost) this.listener.onLoss();
       } else this.#ids.delete(idIn(change.key));
     }
-    this.others = [...this.#ids].filter((id) => id !== this.own.id);
+    this.others = this.#hasUnlisted ? null : [...this.#ids].filter((id) => id !== this.own.id);
     this.listener.onChange();
   }
 }

@@ -47,6 +47,18 @@ it('a socket that was asked must acknowledge, also if its server leaves', async 
   expect(await isComplete()).toBe(true);
 });
 
+it('a request still waits for a server while the list is incomplete', async () => {
+  let listed: string[] | null = ['old'];
+  const requests = new Requests(() => listed);
+  const asked = requests.ask(() => undefined, { requestId: 'id' });
+  await new Promise(setImmediate);
+  listed = null;
+  requests.onServersChanged();
+  await new Promise(setImmediate);
+  requests.onAnswer('old', 'id', ['ann']);
+  expect(await asked).toEqual({ error: null, values: ['ann'] });
+});
+
 it('a server that cannot join the list waits for that until five seconds after its start', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());

@@ -31,6 +31,7 @@ interface OpenRequest extends Pick<AskOptions, 'onAck'> {
 export class Requests {
   readonly #open = new Map<string, OpenRequest>();
   readonly #serverListWaiters = new Waiters();
+  #lastCount = 0;
   readonly #startEndsAt = performance.now() + maxStartMs;
 
   /** @param others returns the ids of the other servers; null while they are not known */
@@ -41,8 +42,8 @@ export class Requests {
   }
 
   /**
-   * Resolves when this server is listed, so that the others ask its sockets too. In an outage, a
-   * server that has started `maxStartMs` ago serves its sockets without that.
+   * Resolves when this server is listed, so that the others ask its sockets too. In an outage or a
+   * full store, a server that has started `maxStartMs` ago serves its sockets without that.
    */
   async untilListed(): Promise<void> {
     const leftMs = this.#startEndsAt - performance.now();
@@ -52,7 +53,7 @@ export class Requests {
   /** Never rejects, because socket.io would not catch it. */
   async serverCount(): Promise<number> {
     await this.#serverListWaiters.until(() => this.knowsServers, defaultTimeoutMs);
-    return 1 + (this.others()?.length ?? 0);
+    return 1 + (this.others()?.length ?? this.#lastCount);
   }
 
   /**
@@ -88,13 +89,14 @@ export class Requests {
     }
     const asked = this.others();
     if (asked === null) {
-      const problem = 'timeout reached: the cluster has not named the other servers yet';
+      const problem =
+        'timeout reached: not all servers are listed, because the cluster is unavailable or full';
       throw new QuorateError('timeout', problem, { retryable: true });
     }
 
     const missing = () => {
-      const present = this.others();
-      const silent = asked.filter((id) => !open.answers.has(id) && present?.includes(id));
+      const present = this.others() ?? asked;
+      const silent = asked.filter((id) => !open.answers.has(id) && present.includes(id));
       return [...open.dueAcks.values()].reduce((sum, due) => sum + due, silent.length);
     };
     if (asked.length > 0) send();
@@ -139,6 +141,7 @@ export class Requests {
   }
 
   onServersChanged(): void {
+    this.#lastCount = this.others()?.length ?? this.#lastCount;
     this.#serverListWaiters.check();
     for (const { waiters } of this.#open.values()) waiters.check();
   }

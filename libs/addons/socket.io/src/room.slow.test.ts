@@ -108,7 +108,7 @@ describe.each(['store', 'prefix'])('in a small %s', (room) => {
     ['no key', 0],
     ['its own key, but no message', 520],
   ])(
-    'a server that starts with room for %s serves its own sockets, and joins the others later',
+    'a server that starts with room for %s is missing from no response, serves its own sockets, and joins the others later',
     async (_, freeBytes) => {
       const { db, start, fill } = await setUp();
       const a = await start();
@@ -121,13 +121,16 @@ describe.each(['store', 'prefix'])('in a small %s', (room) => {
       const near = await Browser.at(b);
       near.socket.on('ask', (answer: (n: number) => void) => answer(1));
       b.io.emit('early');
-      expect(await b.io.fetchSockets()).toMatchObject([{ id: near.socket.id }]);
-      expect(await b.io.timeout(4000).to(near.socket.id!).emitWithAck('ask')).toEqual([1]);
-      expect(await b.io.serverSideEmitWithAck('ask')).toEqual([]);
+      far.socket.on('ask', (answer: (n: number) => void) => answer(2));
+      expect(await b.io.local.timeout(4000).emitWithAck('ask')).toEqual([1]);
+      for (const { io } of [a, b]) {
+        await expect(io.timeout(100).fetchSockets()).rejects.toThrow('timeout reached');
+        await expect(io.timeout(100).emitWithAck('ask')).rejects.toThrow('timed out');
+      }
       await db.removePrefix('ballast/');
       await untilAllJoined([a, b]);
-      expect(await b.io.fetchSockets()).toHaveLength(2);
-      await far.gets('early');
+      for (const { io } of [a, b]) expect(await io.fetchSockets()).toHaveLength(2);
+      await eventually(() => expect(far.names).toContain('early'));
     },
   );
 

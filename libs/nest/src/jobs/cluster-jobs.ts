@@ -21,7 +21,8 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
   /** True until all startup hooks have run. The scheduler registers its jobs in one of them. */
   isStarting = true;
   readonly #jobs: ScheduledJob[] = [];
-  readonly #running = new Set<Promise<unknown>>();
+  /** The runs that have begun, each with a function that stops its caller's wait for the cluster. */
+  readonly #running = new Map<Promise<unknown>, () => void>();
 
   constructor(
     @Inject(Host) private readonly host: Host,
@@ -32,13 +33,11 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
     const registries = providedBy(this.discovery)
       .map(({ instance }) => instance)
       .filter(isRegistry);
-    const jobs = scheduledMethods.findIn(this.discovery);
-    checkNamed(jobs);
     const byName = new Map<string, { first: Job; guard: Guard }>();
-    for (const job of jobs) {
+    for (const job of scheduledMethods.findIn(this.discovery)) {
       const { instance, marked } = job;
-      const known = byName.get(marked.name) ?? { first: job, guard: this.#add(job, registries) };
-      byName.set(marked.name, known);
+      const add = () => ({ first: job, guard: this.#add(job, registries) });
+      const known = byName.getOrInsertComputed(marked.name, add);
       checkSameWork(known.first, job);
       marked.guards.set(instance, known.guard).set(identityOf(instance), known.guard);
     }
@@ -54,9 +53,17 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
     for (const job of this.#jobs) void this.#check(job);
   }
 
+  /**
+   * With `waitForCompletion`, the scheduler's shutdown waits for a run without a limit. From now on,
+   * it waits only for the method itself. A pending claim continues, for at most `drainMs`.
+   */
+  announceStop(): void {
+    for (const release of this.#running.values()) release();
+  }
+
   /** Resolves when the runs that have begun have ended. */
   async ended(): Promise<void> {
-    await Promise.allSettled(this.#running);
+    await Promise.allSettled(this.#running.keys());
   }
 
   /** The first run may be hours away, when nobody watches the log. */
@@ -81,31 +88,23 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
       // Leaves the run to a replica that can finish it.
       if (this.host.isStopping) return undefined;
       const current = period();
-      if (current === null) return undefined;
-      const running: Promise<unknown> = this.host
-        .runOnce(current, run)
-        .finally(() => this.#running.delete(running));
-      this.#running.add(running);
-      return running;
+      return current === null ? undefined : this.#runOnce(current, run);
     };
   }
-}
 
-/**
- * A name that comes from the class would change with a rename or a minifier, and replicas of two
- * releases would then both run the job.
- * @throws Error with the name that earlier releases derived for each unnamed job
- */
-function checkNamed(jobs: readonly Job[]): void {
-  const unnamed = jobs.filter(({ marked: { name } }) => typeof name !== 'string' || name === '');
-  if (unnamed.length === 0) return;
-  const advice = unnamed.map(
-    ({ instance, marked }) =>
-      `@OncePerCluster('${instance.constructor.name}.${String(marked.key)}')`,
-  );
-  throw new Error(
-    `Each job of @OncePerCluster needs a name that stays the same in all releases. Write ${[...new Set(advice)].join(' and ')}. That keeps the claims of Quorate 0.17, unless a minifier has renamed the class.`,
-  );
+  #runOnce(period: Period, run: () => unknown): Promise<unknown> {
+    let work: Promise<unknown> | undefined;
+    const released = Promise.withResolvers<unknown>();
+    const running: Promise<unknown> = this.host
+      .runOnce(period, () => (work = Promise.try(run)))
+      .finally(() => this.#running.delete(running));
+    this.#running.set(running, () => {
+      if (period.waitForCompletion !== true) return;
+      if (work === undefined) running.catch((error: unknown) => new Logger('Raft').error(error));
+      released.resolve(work);
+    });
+    return Promise.race([running, released.promise]);
+  }
 }
 
 /** Two modules that list one class have two instances under one token, which do the same work. */

@@ -188,6 +188,30 @@ test('a shutdown waits for a run that the scheduler has started', async () => {
   expect(steps.at(-1)).toBe('end');
 });
 
+test('with waitForCompletion, a pending claim delays a shutdown for at most drainMs', async () => {
+  const { app, close } = await start({
+    imports: [RaftModule.forRoot({ ...members('a')[0], drainMs: 0 }), ScheduleModule.forRoot()],
+    providers: [withCron('* * * * * *', { disabled: false, waitForCompletion: true })],
+  });
+  const claim = vi.spyOn(app.get(RaftService).node, 'oncePerPeriod');
+  claim.mockReturnValue(new Promise(() => undefined));
+  await vi.waitUntil(() => claim.mock.calls.length > 0, 30_000);
+  await expect(close()).resolves.toBeUndefined();
+});
+
+test('with waitForCompletion, a caller gets the result of a run that a shutdown has found running', async () => {
+  const work = Promise.withResolvers<string>();
+  const begin = vi.fn(() => work.promise);
+  class Stopping extends withCron('0 * * * *', { waitForCompletion: true }, begin) {
+    beforeApplicationShutdown = () => work.resolve('ended');
+  }
+  const [replica] = await replicasOf([Stopping]);
+  const run = replica!.jobs.run();
+  await vi.waitUntil(() => begin.mock.calls.length > 0, 30_000);
+  await replica!.close();
+  expect(await run).toBe('ended');
+});
+
 test('a job without a schedule, or without RaftModule, is an error', async () => {
   class Unscheduled {
     @OncePerCluster('job')

@@ -74,26 +74,6 @@ describe('a job that several providers have', () => {
   });
 });
 
-test('jobs without a name fail the startup, with the names that keep their claims', async () => {
-  class Base {
-    @Cron('0 0 29 2 *', { disabled: true })
-    @OncePerCluster(undefined as never)
-    print() {
-      return 'ran';
-    }
-
-    @Cron('0 0 29 2 *', { disabled: true })
-    @OncePerCluster('')
-    send() {
-      return 'ran';
-    }
-  }
-  class Report extends Base {}
-  await expect(startWith([Report])).rejects.toThrow(
-    "@OncePerCluster('Report.print') and @OncePerCluster('Report.send')",
-  );
-});
-
 describe('an application with a job and a custom state machine', () => {
   const startListing = (features: string[], providers = [Importer]) => {
     const stateMachine = { apply: () => undefined, raftExtensions: { features } };
@@ -142,6 +122,6 @@ describe('a direct call of a named cron job', () => {
   });
 });
 
-test('the decorator without parentheses says how to call it', () => {
-  expect(() => OncePerCluster(Importer.prototype as never)).toThrow("with the job's name");
+test.each([undefined, '', Importer.prototype])('the decorator rejects %j as a name', (name) => {
+  expect(() => OncePerCluster(name as never)).toThrow("with the job's name");
 });

@@ -64,6 +64,7 @@ class Lifecycle implements OnModuleInit, OnModuleDestroy, BeforeApplicationShutd
   /** Comes before all `onModuleDestroy` hooks of the application, which may close what a queued job uses. */
   beginShutdown(): Promise<void> {
     this.host.announceStop();
+    this.jobs.announceStop();
     return (this.#workersStopped ??= this.#stopWorkers());
   }
 

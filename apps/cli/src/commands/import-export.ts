@@ -13,7 +13,6 @@ import {
   previewImport,
   printable,
   quotedStart,
-  refuseSnapshot,
   writeImport,
 } from '@quorate/transfer';
 import { keysOfBackup } from '../backup-content.js';
@@ -101,22 +100,12 @@ async function write(context: Context, input: CheckedImport): Promise<void> {
 async function readAndCheck(context: Context, file: string) {
   context.progress('checking the input');
   try {
-    const chunks = withoutSnapshot(bytesOf(context, file));
+    const chunks = bytesOf(context, file);
     return checkImport(await readAll(chunks, maxImportBytes, 'Import it in parts.'));
   } catch (cause) {
     if (!(cause instanceof BadLine)) throw cause;
     const message = `${file === '-' ? 'Standard input' : file}, ${cause.message}. Nothing was changed.`;
     throw new CommandError(exitCodes.failed, message, { cause });
-  }
-}
-
-/** Looks at the first chunk, so that a backup gets its advice even if it is above the size limit. */
-async function* withoutSnapshot(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  let isFirst = true;
-  for await (const chunk of chunks) {
-    if (isFirst) refuseSnapshot(chunk);
-    isFirst = false;
-    yield chunk;
   }
 }
 

@@ -1,4 +1,6 @@
-export const formatsAdvice = '`quorate import --help` shows the formats';
+export const formatsAdvice =
+  'An import takes the JSON that Quorate, etcd or Consul exports. See `quorate import --help`';
+export const noRecord = `it is not a record such as {"key":"a","value":"1"}. ${formatsAdvice}`;
 
 /** The input cannot be imported because of this line. The first line has the number 1. */
 export class BadLine extends Error {

@@ -7,7 +7,7 @@ const sampleLength = 64;
 /** A single word with fewer characters is too often base64 by chance. */
 const tellingLength = 8;
 
-export const etcdKeysAdvice =
+const etcdKeysAdvice =
   'the keys look like base64, as in records that were cut from an etcd export. To decode them, keep all their fields, as `jq -c .kvs[]` does';
 
 /** Notices lines of only a key and a value that were cut from an export of etcd or Consul, and so are not meant as text. */
@@ -51,7 +51,7 @@ function isBase64(text: unknown): text is string {
 }
 
 /** Whether this is base64 of readable text. */
-export function isEncodedText(text: unknown): boolean {
+function isEncodedText(text: unknown): boolean {
   if (!isBase64(text)) return false;
   const bytes = decodeValue(text.slice(0, sampleLength), 'base64');
   // The sample may end within a character.

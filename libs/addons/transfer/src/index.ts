@@ -4,6 +4,5 @@ export { BadLine } from './bad-line.js';
 export { exportLine, exportLines } from './export-keys.js';
 export { type CheckedImport, checkImport, maxImportBytes, writeImport } from './import-keys.js';
 export { itemsIn } from './items.js';
-export { refuseSnapshot } from './other-files.js';
 export { type KeyPreview, previewImport } from './preview-import.js';
 export { jsonOf, printable, quotedStart } from './text.js';

@@ -83,13 +83,13 @@ test.each(['[]\n', '{"header":{"revision":4}}\n'])(
 );
 
 test.each([
-  ['line 1: it is not valid JSON (it ends too early)', '{"key":'],
-  ['line 4: it is not valid JSON (near a=1)', `${own}a=1`],
+  ['line 1: it is not valid JSON', '{"key":'],
+  ['line 4: it is not valid JSON', `${own}a=1`],
   ['line 6: "value" must be a string', prettyOwn.replace('""', '1')],
-  ['line 8: it is not valid JSON', prettyOwn.replace('""', 'none')],
-  ['line 16: it is not valid JSON (it ends too early)', prettyOwn.slice(0, -2)],
-  ['line 4: it is not an object', `${own}null`],
-  ['line 3: it is not text in UTF-8', Buffer.from(own, 'latin1')],
+  ['line 6: it is not valid JSON', prettyOwn.replace('""', 'none')],
+  ['line 10: it is not valid JSON', prettyOwn.slice(0, -2)],
+  ['line 4: it is not a record', `${own}null`],
+  ['line 3: it is not uncompressed text in UTF-8', Buffer.from(own, 'latin1')],
   ['line 1: it is not valid JSON', Buffer.from('{"key":"a","value":"1"}', 'utf16le')],
   ['line 1: "value" is missing', '{"key":"a"}'],
   ['line 1: "value" must be a string', '{"key":"a","value":1.10}'],
@@ -99,26 +99,24 @@ test.each([
   ['line 1: "encoding" must be', own.replace('base64', 'hex')],
   ['line 1: the field "encodng" is unknown', own.replace('encoding', 'encodng')],
   ['line 1: entry 1: the value may be text or base64', '[{"key":"a","value":"test"}]'],
-  ['line 1: entry 1: the keys look like base64', jsonOf(etcdPairs)],
   ['line 1: the keys look like base64', asLines(etcdPairs)],
   ['line 1: the values look like base64', asLines(consulPairs.slice(1))],
-  ['line 1: entry 1: if it is from Consul', '[{"Key":"a","Value":"test"}]'],
+  ['line 1: entry 1: the value may be text', '[{"Key":"a","Value":"test"}]'],
   ['line 12: entry 3: "value" is not base64', consul.replace('aMOp', 'a b')],
-  ['line 10: it is not valid JSON', consul.replace('""', 'none')],
+  ['line 7: it is not valid JSON', consul.replace('""', 'none')],
   ['line 1: entry 1: "key" is not text', etcd.replace('ZXRj', '////')],
-  ['line 1: entry 1: it is too large', '['.repeat(100_000)],
+  ['line 1: it is too large', '['.repeat(100_000)],
   ['line 1: it is too large', jsonOf({ key: 'a', value: 'x'.repeat(2 ** 23) })],
   [
     'line 1: "value" has more than',
     jsonOf({ key: 'a', value: 'AAAA'.repeat(2e6), encoding: 'base64' }),
   ],
-  ['line 2: it is not valid JSON', own.replace('""}', '""') + own.repeat(1000)],
+  ['line 2: it is too large for a record, or lacks', own.replace('""}', '""') + own.repeat(1000)],
   ['line 2: it is not valid JSON', own.replace('""}', '"}') + own.repeat(1000)],
-  ['line 1: it is not valid JSON (near', '[{"key":"a","value":"","flags":0},]'],
+  ['line 1: it is not valid JSON', '[{"key":"a","value":"","flags":0},]'],
   ['line 7: it is not valid JSON', consul.replace('},', '}')],
-  ['line 1: it is not valid JSON (it ends too early)', etcd.trim().slice(0, -1)],
+  ['line 1: it is not valid JSON', etcd.trim().slice(0, -1)],
   ['line 1: "kvs" must be an array', '{"header":{},"kvs":1}'],
-  ['line 1: "key" is missing', '{"name":"a","value":"1"}'],
   ['line 3: "value" is missing', '\r\r\n\r{"key":"a"}'],
 ])('reports `%s`', (message, input) => {
   expect(() => read(input)).toThrow(message);
@@ -127,23 +125,16 @@ test.each([
 const manyFields = Object.fromEntries(Array.from({ length: 5000 }, (_, n) => [`flag${n}`, true]));
 
 test.each([
-  ['on one line', '{"port":80,"host":"a"}'],
-  ['on several lines', '{ "port": 80,\n  "tls": { "on": true } }'],
-  ['with thousands of fields', jsonOf(manyFields)],
-  ["with one of etcd's field names", '{"header":"Welcome"}'],
-  ["with etcd's field names and others", '{"header":{},"footer":{}}'],
-  ['with only a count', '{"count":3}'],
-])('recognizes a plain JSON object %s', (_, input) => {
-  expect(() => read(input)).toThrow('line 1: it seems to be a plain JSON object');
-});
-
-test.each([
-  [1, 'PASSWORD=secret\n'],
-  [3, '# database\r\n\r\nexport db.password = "secret"\r\n'],
-])('recognizes a .env file by its line %d, and quotes none of it', (line, input) => {
-  expect(() => read(input)).toThrow(
-    RegExp(`^line ${line}: it seems to be a .env file(?!.*secret)`),
-  );
+  ['a plain JSON object', '{ "port": 80,\n  "password": "secret" }'],
+  ['an object with thousands of fields', jsonOf(manyFields)],
+  ["an object with one of etcd's field names", '{"header":"secret"}'],
+  ["an object with etcd's field names and others", '{"header":{},"footer":{}}'],
+  ['an object with only a count', '{"count":3}'],
+  ['a .env file', 'A=secret\n'],
+  ['a backup', 'quorate snapshot 1\n'],
+  ['a compressed file', gzipSync(own)],
+])('the error for %s names the line and the formats, and quotes nothing', (_, input) => {
+  expect(() => read(input)).toThrow(/^line 1: (?!.*secret).*etcd or Consul.*import --help/);
 });
 
 const long = 'x'.repeat(7e6);
@@ -151,7 +142,6 @@ const leased = (n: number) => ({ key: `${n}${long.slice(0, 1000)}`, value: '', l
 
 test.each([
   ['an unknown field', jsonOf({ key: 'a', value: '', [long]: 1 })],
-  ['invalid JSON', long],
   ['keys on a lease', asLines(Array.from({ length: 50 }, (_, n) => leased(n)))],
 ])('an error quotes only the start of %s', (_, input) => {
   expect(() => read(input)).toThrow(/^(?=.*xxx).{0,1500}$/);
@@ -172,7 +162,7 @@ test.each([
 
 // A search that starts again at each of them would take hours.
 test('counts millions of carriage returns as lines', () => {
-  expect(() => read(`${'\r'.repeat(3e6)}null`)).toThrow('line 3000001: it is not an object');
+  expect(() => read(`${'\r'.repeat(3e6)}null`)).toThrow('line 3000001: it is not a record');
 });
 
 test('reads the longest value with each byte escaped', () => {
@@ -240,15 +230,6 @@ test.each([
   ['lines with an encoding', etcdPairs.map((pair) => ({ ...pair, encoding: 'utf8' }))],
 ])('does not take %s for base64', (_, pairs) => {
   expect(read(asLines(pairs))).toHaveLength(pairs.length);
-});
-
-test.each([
-  ['etcdctl get', Buffer.from('00000000000000000400000000000000edda0ced02000000', 'hex')],
-  ['quorate export PREFIX --from', Buffer.from('quorate snapshot 1\n')],
-  ['gunzip', gzipSync(own)],
-  ['quorate export PREFIX --from', Buffer.from('QSNAPSH\n\x01')],
-])('names `%s` as the way to the keys of a file that needs it', (advice, bytes) => {
-  expect(() => checkImport(bytes)).toThrow(advice);
 });
 
 test.prop([fc.string({ unit: anyCharacter, minLength: 1 }), fc.string({ unit: anyCharacter })])(

@@ -1,7 +1,6 @@
 import { isObject } from '@quorate/client/internals';
 import type { z } from 'zod';
-import { etcdKeysAdvice, isEncodedText } from './base64-check.js';
-import { plainObjectProblem } from './other-files.js';
+import { noRecord } from './bad-line.js';
 import { type PlacedRecord, recordsIn } from './records-in.js';
 import { ConsulAnswerRecord, ConsulRecord, EtcdRecord, OwnRecord, type Fields } from './records.js';
 import { quotedStart } from './text.js';
@@ -20,8 +19,8 @@ export interface Entry extends PlacedRecord {
   readonly format: 'etcd' | 'text' | 'other';
 }
 
-/** An object without any of these is no attempt at a record. */
-const recordFields = ['key', 'value', 'Key', 'Value'];
+const unclear =
+  'the value may be text or base64. Keep all fields of a record from etcd or Consul, or add "encoding":"utf8" or "encoding":"base64" to your own';
 
 /** The keys and values of an input that `checkImport` has accepted. */
 export function* itemsIn(text: string): Generator<Item> {
@@ -35,14 +34,11 @@ export function* itemsIn(text: string): Generator<Item> {
  */
 export function* entriesIn(text: string): Generator<Entry> {
   for (const { record, list, bad } of recordsIn(text)) {
-    if (!isObject(record)) throw bad('it is not an object such as {"key":"a","value":"1"}');
-    if (list === null && !recordFields.some((name) => name in record)) {
-      throw bad(plainObjectProblem);
-    }
+    if (!isObject(record) || !('key' in record || 'Key' in record)) throw bad(noRecord);
     const schema: z.ZodType<Item> | null = list?.isOfEtcd
       ? EtcdRecord
       : formatOf(record, list !== null);
-    if (schema === null) throw bad(whyUnclear(record));
+    if (schema === null) throw bad(unclear);
     const parsed = schema.safeParse(record);
     if (!parsed.success) throw bad(parsed.error.issues.map(describe).join('; '));
     const { key, value, ttlMs } = parsed.data;
@@ -62,15 +58,6 @@ function formatOf(record: Fields, isInArray: boolean): z.ZodType<Item> | null {
   if ('flags' in record) return ConsulRecord;
   if ('Key' in record && ('Flags' in record || 'ModifyIndex' in record)) return ConsulAnswerRecord;
   return isInArray ? null : OwnRecord;
-}
-
-function whyUnclear(record: Fields): string {
-  if ('Key' in record) {
-    return 'if it is from Consul, keep its field "Flags". Otherwise, write "key" and "value" in lower case';
-  }
-  if (!('key' in record)) return '"key" is missing';
-  const advice = 'the value may be text or base64. Add "encoding":"utf8" or "encoding":"base64"';
-  return isEncodedText(record.key) ? `${etcdKeysAdvice}. Otherwise, ${advice}` : advice;
 }
 
 function describe(issue: z.core.$ZodIssue): string {

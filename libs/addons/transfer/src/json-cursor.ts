@@ -1,14 +1,9 @@
-import { printParseErrorCode, visit } from 'jsonc-parser';
 import { BadLine, formatsAdvice, lineAt } from './bad-line.js';
-import { printable } from './text.js';
 
 /** More than the longest record needs: a value of 1 MiB, with six characters for each byte. */
 const maxValueLength = 8 * 2 ** 20;
 /** A parsed element or field needs far more memory than its text, so their number has its own limit. */
 const maxValueParts = 1000;
-
-/** What `JsonCursor.value` returns instead of a value that is too large to be a record. */
-export const tooLarge = Symbol('too large');
 
 /**
  * Reads a series of JSON values. It steps through arrays and objects, and parses only one small value at a time, so its memory
@@ -38,22 +33,19 @@ export class JsonCursor {
     return pattern.test(this.text);
   }
 
-  /** Parses the next value, and moves past it. The cursor stays before a value that is `tooLarge`. */
+  /** Parses the next value, and moves past it. An error names the line at which the value begins. */
   value(): unknown {
     const start = this.#offset;
     const { end, isCut } = extentOfValue(this.text, start);
-    const json = this.text.slice(start, end);
     if (isCut) {
-      // A missing bracket or quote also makes a value seem large. An error at the end is only that of the cut.
-      const error = firstErrorIn(json);
-      if (error === undefined || error.end >= json.length) return tooLarge;
-      throw this.#invalidAt(start + error.start);
+      const problem = 'it is too large for a record, or lacks a closing quote or bracket';
+      throw this.bad(start, `${problem}. ${formatsAdvice}`);
     }
     this.#moveTo(end);
     try {
-      return JSON.parse(json);
+      return JSON.parse(this.text.slice(start, end));
     } catch {
-      throw this.#invalidAt(start + (firstErrorIn(json)?.start ?? 0));
+      throw this.#invalidAt(start);
     }
   }
 
@@ -99,13 +91,10 @@ export class JsonCursor {
     this.#offset = this.#nonSpace.exec(this.text)?.index ?? this.text.length;
   }
 
+  /** The error quotes nothing, because a wrong file, such as `.env`, may hold secrets. */
   #invalidAt(offset: number): BadLine {
-    const { text } = this;
-    const end = text.trimEnd().length;
-    const before = text.slice(Math.max(0, offset - 10), offset).replace(/.*[\r\n]/s, '');
-    const excerpt = (before + text.slice(offset, offset + 20)).replaceAll(/\s+/g, ' ').trim();
-    const where = offset < end ? `near ${printable(excerpt)}` : 'it ends too early';
-    return this.bad(Math.min(offset, end), `it is not valid JSON (${where}). ${formatsAdvice}`);
+    const place = Math.min(offset, this.text.trimEnd().length);
+    return this.bad(place, `it is not valid JSON. ${formatsAdvice}`);
   }
 }
 
@@ -137,16 +126,4 @@ function extentOfValue(text: string, start: number): { end: number; isCut: boole
 /** Whether the characters before and at this offset can belong to one number, or to a word such as `null`. */
 function continuesLiteral(text: string, at: number): boolean {
   return /^[\w.+-]{2}$/.test(text.slice(at - 1, at + 1));
-}
-
-/** Uses a second parser, because `JSON.parse` does not always report a position. */
-function firstErrorIn(json: string): { start: number; end: number } | undefined {
-  let first: { start: number; end: number } | undefined;
-  const onError = (code: Parameters<typeof printParseErrorCode>[0], at: number, length: number) => {
-    // The comma, or a closing bracket, is missing after the previous token, which may be on an earlier line.
-    const isAfterGap = printParseErrorCode(code) === 'CommaExpected';
-    first ??= { start: isAfterGap ? json.slice(0, at).trimEnd().length : at, end: at + length };
-  };
-  visit(json, { onError }, { disallowComments: true });
-  return first;
 }

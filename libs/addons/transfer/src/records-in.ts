@@ -1,7 +1,6 @@
 import { isObject } from '@quorate/client/internals';
-import { type BadLine, formatsAdvice } from './bad-line.js';
-import { JsonCursor, tooLarge } from './json-cursor.js';
-import { plainObjectProblem } from './other-files.js';
+import { type BadLine, noRecord } from './bad-line.js';
+import { JsonCursor } from './json-cursor.js';
 
 /** An array of records, or a response of etcd. */
 export interface RecordList {
@@ -21,7 +20,6 @@ export interface PlacedRecord {
 
 /** A response of etcd has only these fields, in any order. */
 const etcdStart = /\{\s*"(header|kvs|more|count)"/y;
-const plainObjectStart = /\{\s*"(?!key"|value")/iy;
 
 /** Yields the records of an input one by one, so that the first wrong one ends the reading. @throws BadLine */
 export function* recordsIn(text: string): Generator<PlacedRecord> {
@@ -54,17 +52,14 @@ function* inEtcdResponse(cursor: JsonCursor): Generator<PlacedRecord> {
     if (name === 'header' && isObject(value)) isResponse = true;
     else if (name === 'more' && typeof value === 'boolean') list.hasMore = value;
     else if (name !== 'count' || !['number', 'string'].includes(typeof value)) {
-      throw cursor.bad(start, plainObjectProblem);
+      throw cursor.bad(start, noRecord);
     }
   }
-  if (!isResponse) throw cursor.bad(start, plainObjectProblem);
+  if (!isResponse) throw cursor.bad(start, noRecord);
 }
 
 function nextRecord(cursor: JsonCursor, list: RecordList | null, place: string): PlacedRecord {
   const start = cursor.offset;
   const bad = (problem: string) => cursor.bad(start, place + problem);
-  const record = cursor.value();
-  if (record !== tooLarge) return { record, list, bad };
-  if (list === null && cursor.isAt(plainObjectStart)) throw bad(plainObjectProblem);
-  throw bad(`it is too large for a record of one key and its value. ${formatsAdvice}`);
+  return { record: cursor.value(), list, bad };
 }

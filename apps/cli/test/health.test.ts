@@ -14,7 +14,7 @@ async function checkWrites(timeoutMs: number, ...rounds: (readonly NodeStatus[])
   const next = () => (rounds.length > 1 ? rounds.shift() : rounds[0])!;
   const client = {
     timeoutMs,
-    getEntry: () => Promise.resolve(null),
+    request: () => Promise.resolve(null),
     status: () => Promise.resolve(next()[0]),
     memberStatuses: () => Promise.resolve(next().map((status) => ({ status }))),
   };
@@ -52,7 +52,7 @@ it.each([
     const dead = new QuorateError(code, 'No response.');
     const client = {
       timeoutMs: 1000,
-      getEntry: () => Promise.reject(dead),
+      request: () => Promise.reject(dead),
       status: () => Promise.resolve({ ...statusesWith(fault)[0], unreadiness }),
     };
     await expect(health({ client } as unknown as Context, {})).rejects.toMatchObject({

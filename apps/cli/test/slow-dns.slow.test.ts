@@ -5,17 +5,10 @@ import { quorateAt } from './quorate.js';
 const never = () => new Promise<never>(() => undefined);
 const found = () => Promise.resolve({ address: '127.0.0.1', family: 4 });
 
-/** A node whose first response takes 5.5 s, and which has no keys. */
+/** A node whose first response takes 5.5 s. */
 function lateNode(_url: string, { signal }: RequestInit): Promise<Response> {
-  const error = {
-    code: 'key-not-found',
-    message: '',
-    outcome: 'not-applied',
-    retryable: false,
-    leader: null,
-  };
   return new Promise((resolve, reject) => {
-    setTimeout(() => resolve(Response.json(error, { status: 404 })), 5500);
+    setTimeout(() => resolve(Response.json({ status: 'ok' })), 5500);
     signal?.addEventListener('abort', () => reject(new Error('aborted')));
   });
 }

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from '@quorate/client';
-import { Healthy, healthWarnings, isImpaired, StateList, type NodeStatus } from '@quorate/contract';
+import { Healthy, healthWarnings, isImpaired, type NodeStatus } from '@quorate/contract';
 import { show, type Context } from '../context.js';
-import { CommandError, exitCodes, hasCode, messageOf } from '../errors.js';
+import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { contactedStatus, diagnosisOptions, warningTimeoutMs, whyUnhealthy } from './diagnosis.js';
 import { lostVoters, newestStatus, quorumOf, statusesIn } from './quorum.js';
 
@@ -16,7 +16,7 @@ export async function health(context: Context, { writes }: { writes?: true }): P
   const { client } = context;
   const deadline = performance.now() + client.timeoutMs;
   try {
-    await confirmQuorum(client);
+    await client.request({ path: '/quorum' }, Healthy);
   } catch (cause) {
     throw new CommandError(exitCodes.failed, await whyUnhealthy(client, cause), { cause });
   }
@@ -27,21 +27,6 @@ export async function health(context: Context, { writes }: { writes?: true }): P
     checked ??
     statusesIn(await client.memberStatuses({ timeoutMs: warningTimeoutMs }).catch(() => []));
   for (const warning of warningsOf(statuses)) context.printError(`${warning}\n`);
-}
-
-/**
- * A linearizable read succeeds only when a quorum confirms its leader. Nodes of 0.17 lack
- * `/quorum`.
- */
-async function confirmQuorum(client: Client): Promise<void> {
-  try {
-    await client.getEntry('health', { consistency: 'linearizable' });
-  } catch (error) {
-    if (hasCode(error, 'not-found')) await client.request({ path: '/quorum' }, Healthy);
-    // Every scoped token may read this list.
-    else if (hasCode(error, 'outside-limits')) await client.request({ path: '/states' }, StateList);
-    else throw error;
-  }
 }
 
 /**

@@ -55,7 +55,7 @@ test('each changed link gets its own slot, after the one that 0.18 has stored', 
 });
 
 test.each([
-  ['0', { speed: undefined, isPaused: true }],
+  ['0', { speed: 0.2, isPaused: true }],
   ['10', { speed: 10, isPaused: false }],
 ])('a run that 0.17 has saved with the speed %s opens', async (speed, pace) => {
   const items = stubStorage();

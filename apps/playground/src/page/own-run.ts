@@ -13,6 +13,9 @@ const maxIdleMs = 120_000;
  */
 export type Slot = 'own' | number;
 
+/** Slow enough to see a message travel, and fast enough to wait for an election. */
+export const initialSpeed = 1 / 5;
+
 export interface Pace {
   /** The speed while time runs; 1 is real time. */
   readonly speed: number;
@@ -21,8 +24,7 @@ export interface Pace {
 
 export interface OwnRun {
   readonly link: ReadLink;
-  /** The speed is undefined for a paused run that 0.17 has saved. */
-  readonly pace: Omit<Pace, 'speed'> & { readonly speed: number | undefined };
+  readonly pace: Pace;
 }
 
 /** The first copy has no number in its names, because 0.18 has stored only that one. */
@@ -54,6 +56,6 @@ export async function loadOwnRun(slot: Slot): Promise<OwnRun | null> {
   const { readUnpacked } = await import('../links/link.js');
   const speed = Number(loadFromTab(nameIn(slot, 'speed')));
   const chosen = Number(loadFromTab(nameIn(slot, 'chosen-speed')));
-  const pace = { speed: speed || chosen || undefined, isPaused: !speed };
+  const pace = { speed: speed || chosen || initialSpeed, isPaused: !speed };
   return { link: readUnpacked(json), pace };
 }

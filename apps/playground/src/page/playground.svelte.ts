@@ -15,12 +15,18 @@ import type { Attempt, Board, Move } from '../puzzles/board.js';
 import { type ScriptProgress, scriptSpeeds } from '../scripts/progress.js';
 import { followHistory, hashWithoutTime, keepAddress, replaceAddress } from './address.js';
 import { tellWorker, worker } from './cluster-worker.js';
-import { freeSlot, hasRun, loadOwnRun, type Pace, saveOwnRun, type Slot } from './own-run.js';
+import {
+  freeSlot,
+  hasRun,
+  initialSpeed,
+  loadOwnRun,
+  type Pace,
+  saveOwnRun,
+  type Slot,
+} from './own-run.js';
 import { SimulationView } from './simulation-view.svelte.js';
 import { WorkerBackend } from './worker-backend.js';
 
-/** Slow enough to see a message travel, and fast enough to wait for an election. */
-const initialSpeed = 1 / 5;
 /** A new cluster has its first leader after this many milliseconds. */
 const bootstrappedAt = 1_000;
 
@@ -212,7 +218,7 @@ export class Playground implements Embedding {
       return;
     }
     const { link, pace } = kept;
-    this.#openKept(slot, link.moment, { ...pace, speed: pace.speed ?? initialSpeed });
+    this.#openKept(slot, link.moment, pace);
     if (link.type === 'other-version') this.problem = { type: 'own-run-of-other-version' };
   }
 

@@ -45,10 +45,7 @@ export const diskFiles: VolumeFiles = {
 
 const writeAt = promisify(write);
 
-/** Node.js's permission model disables syncs by descriptor, and the `FileHandle` of Yarn's Plug'n'Play cannot sync. */
-const syncsByHandle = () => 'permission' in process;
-
-/** Writes by descriptor, because `FileHandle.write` is slower. */
+/** Uses the descriptor: `FileHandle.write` is slower, and that of Yarn's Plug'n'Play cannot sync. */
 class DiskFile implements VolumeFile {
   private readonly handle: FileHandle;
   /** -1 from the call of `close` on, so that later writes and syncs fail. */
@@ -87,7 +84,7 @@ class DiskFile implements VolumeFile {
   }
 
   datasync(): Promise<void> {
-    return this.track(syncsByHandle() ? this.handle.datasync() : promisify(fdatasync)(this.fd));
+    return this.track(promisify(fdatasync)(this.fd));
   }
 
   /** Waits for the calls in flight, which could otherwise reach the next file that gets this descriptor. */
@@ -139,7 +136,7 @@ async function makeDirectory(path: string): Promise<void> {
 async function syncDirectory(path: string): Promise<void> {
   const handle = await open(path, directorySyncFlags());
   try {
-    await (syncsByHandle() ? handle.sync() : promisify(fsync)(handle.fd));
+    await promisify(fsync)(handle.fd);
   } catch (error) {
     throw explainDirectorySync(error, path);
   } finally {

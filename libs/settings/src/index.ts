@@ -26,7 +26,7 @@ export {
 export type { NodeConfig } from './node-config.js';
 export { checkPorts } from './open-ports.js';
 export { lonePlacement, peerTransport, storesOf } from './placement.js';
-export { readServedConfig, readServedVariables } from './served-config.js';
+export { readServedVariables, servedConfigOf } from './served-config.js';
 export { ownUrl, type ServerConfig } from './server-config.js';
 export {
   type Each,

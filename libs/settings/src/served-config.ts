@@ -1,7 +1,7 @@
 import { type GivenVariables, plainVariables, withOverrides } from './application-variables.js';
 import { ConfigError } from './config-error.js';
 import { checkHttpPort } from './open-ports.js';
-import { readVariables } from './read-variables.js';
+import { readVariables, type Variables } from './read-variables.js';
 import { type ServerConfig, serverConfigOf } from './server-config.js';
 import { isOfServer, settingNames } from './variables.js';
 
@@ -30,12 +30,11 @@ export function readServedVariables(given: GivenVariables | undefined) {
  * @param listedHost the host at which the node's peers reach it
  * @throws ConfigError, also for a port that would be open to anyone on the network
  */
-export function readServedConfig(
+export function servedConfigOf(
   id: string,
   listedHost: string | undefined,
-  given: GivenVariables | undefined,
+  variables: Variables,
 ): ServerConfig {
-  const variables = readServedVariables(given);
   const config = serverConfigOf(id, variables, listedHost);
   const openPort = checkHttpPort(config, variables.unknown);
   return { ...config, warnings: [...variables.unknown.values(), ...config.warnings, ...openPort] };

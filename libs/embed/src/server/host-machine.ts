@@ -1,7 +1,13 @@
 import { nodeKinds } from '@quorate/contract';
 import { RaftNode, type RaftNodeOptions, type Transport } from '@quorate/raft';
-import { FaultyTransport, faultyTransport, messageOf, parseAddress } from '@quorate/raft/internals';
-import { ownUrl, readServedConfig, readServedVariables, sourceOf } from '@quorate/settings';
+import { faultyTransport, messageOf, parseAddress } from '@quorate/raft/internals';
+import {
+  ownUrl,
+  readServedVariables,
+  servedConfigOf,
+  type ServerConfig,
+  sourceOf,
+} from '@quorate/settings';
 import { checkServeOptions } from '../checked-options.js';
 import { Log, toLogger } from '../log/log.js';
 import { cannotListen, findListenError } from '../node/failures.js';
@@ -19,19 +25,11 @@ const served = new WeakSet<RaftNode<unknown>>();
 interface Machine extends Pick<RaftNodeOptions<unknown>, 'id' | 'transport'> {
   /** The node's peer address, if it is known before the node opens. */
   readonly address?: string | undefined;
-  /** Every call returns the same node. */
-  readonly open: () => Promise<RaftNode<unknown>>;
+  readonly isOpen?: boolean;
+  /** Every call returns the same node. A node that is not open yet must use this transport. */
+  readonly open: (transport: Transport) => Promise<RaftNode<unknown>>;
   /** Why the application cannot serve requests. */
   readonly unreadiness: () => string | null;
-}
-
-/**
- * The transport for a node that will get a server. With `QUORATE_CHAOS=on`, it can inject faults.
- * @throws StartError
- */
-export function servedTransport(transport: Transport, { variables }: ServeOptions): Transport {
-  const { values } = starting(() => readServedVariables(variables));
-  return values.QUORATE_CHAOS ? faultyTransport(transport) : transport;
 }
 
 /** `hostMachine` for a node that is open. @throws StartError; the node then runs as before */
@@ -52,7 +50,7 @@ export async function attachServer(
   served.add(node);
   try {
     const hosted = await hostMachine(
-      { id, address, transport, open, unreadiness },
+      { id, address, transport, open, unreadiness, isOpen: true },
       server,
       options,
     );
@@ -74,13 +72,27 @@ export async function hostMachine(
   options: ServeOptions,
 ): Promise<RunningServer> {
   checkServeOptions(options);
-  const { id, transport } = machine;
-  const faulty = transport instanceof FaultyTransport ? transport : null;
-  const source = sourceOf(faulty?.transport ?? transport);
-  const config = server && (await serverConfigOf(machine, source?.config.raft.address, options));
+  const { id } = machine;
+  const source = sourceOf(machine.transport);
+  const variables = server && starting(() => readServedVariables(options.variables));
+  const injectsFaults = variables?.values.QUORATE_CHAOS === true;
+  if (injectsFaults && machine.isOpen) {
+    throw new StartError(
+      'QUORATE_CHAOS=on needs RaftModule, which prepares the transport before the node opens. Remove the variable, or open the node with RaftModule.forRoot({ server: serve() }).',
+    );
+  }
+  const faulty = injectsFaults ? faultyTransport(machine.transport) : null;
+  const openNode = () => machine.open(faulty ?? machine.transport);
+  let config: ServerConfig | undefined;
+  if (variables !== undefined) {
+    // The server's default host is that of the peer address. Only an open node always knows it.
+    const known = source?.config.raft.address ?? machine.address;
+    const host = parseAddress(known ?? (await openNode()).status.address)?.host;
+    config = starting(() => servedConfigOf(id, host, variables));
+  }
   const log = new Log(toLogger(options.logger));
   for (const warning of config?.warnings ?? []) {
-    // Both readers warn of the same unknown names.
+    // `fromEnvironment` may have read the same environment, and warned of its unknown names.
     if (!source?.config.warnings.includes(warning)) log.warn(warning);
   }
   const url = config ? ownUrl(config) : null;
@@ -94,7 +106,7 @@ export async function hostMachine(
     const listed = source?.config.initialMembers ?? [];
     const context = { log, certificates, listed, url, detached: detach.signal };
     const open = () =>
-      (opening ??= machine.open().then((node) => {
+      (opening ??= openNode().then((node) => {
         if (url !== null) announceServer(node, url, ended);
         return customNode(node, context, faulty?.faults ?? null, machine.unreadiness);
       }));
@@ -108,11 +120,12 @@ export async function hostMachine(
     end.abort();
     // A node that did not open keeps its own error.
     await opening;
-    const failure = config && findListenError(cause);
-    const message = failure ? cannotListen(failure, 'HTTP', config.http.host) : messageOf(cause);
+    const failure = findListenError(cause);
+    const message =
+      config && failure ? cannotListen(failure, 'HTTP', config.http.host) : messageOf(cause);
     throw new StartError(message, { cause });
   }
-  const node = await machine.open();
+  const node = await openNode();
   if (url !== null) {
     node.internals.announce({ quorateUrl: url });
     log.info(`listening: HTTP ${url}`);
@@ -127,26 +140,6 @@ export async function hostMachine(
     .then(close)
     .catch((error: unknown) => log.failure('the server could not close', error));
   return { close: () => close().finally(() => detach.abort()) };
-}
-
-/**
- * The server's default host is that of the peer address, so a node without a known one opens first.
- */
-async function serverConfigOf(
-  machine: Machine,
-  ofVariables: string | undefined,
-  { variables }: ServeOptions,
-) {
-  const address = ofVariables ?? machine.address ?? (await machine.open()).status.address;
-  const config = starting(() =>
-    readServedConfig(machine.id, parseAddress(address)?.host, variables),
-  );
-  if (config.chaos && !(machine.transport instanceof FaultyTransport)) {
-    throw new StartError(
-      'QUORATE_CHAOS=on needs RaftModule, which prepares the transport before the node opens. Remove the variable, or open the node with RaftModule.forRoot({ server: serve() }).',
-    );
-  }
-  return config;
 }
 
 /**

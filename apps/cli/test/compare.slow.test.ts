@@ -3,80 +3,30 @@ import { createReadStream } from 'node:fs';
 import { join } from 'node:path';
 import { connect } from '@quorate/client';
 import type { Comparison } from '@quorate/contract';
-import { serveNode } from '@quorate/node/server';
-import {
-  type Command,
-  memoryLog,
-  memoryNetwork,
-  memorySnapshots,
-  RaftNode,
-  readBackup,
-} from '@quorate/raft';
-import { eventually, freePorts, temporaryFolder, until } from '@quorate/test-kit';
+import { readBackup } from '@quorate/raft';
+import { eventually, temporaryFolder, until } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { olderProgram } from '@quorate/test-kit/clusters/older-program';
 import { expect, it, onTestFinished } from 'vitest';
 import { commandsIn, paste } from './advice.js';
+import { startCustomCluster, Texts } from './custom-cluster.js';
 import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
 const older = await olderProgram();
 
-class Names {
+class Names extends Texts {
   readonly raftExtensions = { features: ['nicknames'] };
-  names: string[] = [];
-
-  constructor(private readonly stored: (name: string) => string) {}
-
-  apply({ data }: Command): void {
-    this.names.push(this.stored(Buffer.from(data).toString()));
-  }
-
-  snapshot(): Uint8Array[] {
-    return this.names.map((name) => Buffer.from(name));
-  }
-
-  restore() {
-    const names: string[] = [];
-    return {
-      write: (chunk: Uint8Array) => void names.push(Buffer.from(chunk).toString()),
-      finish: () => void (this.names = names),
-    };
-  }
 }
 
 /** Three nodes, of which only n2 keeps the case of a name. */
 async function mixedReleases() {
-  const [network, port] = [memoryNetwork(), await freePorts(3)];
-  const initialMembers = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:1` }));
-  const urls = initialMembers.map((_, at) => `http://127.0.0.1:${port + at}`);
-  const ignore = () => undefined;
-  const logger = { info: ignore, warn: ignore, error: ignore };
-  const nodes = await Promise.all(
-    initialMembers.map(async ({ id, address }, at) => {
-      const node = await RaftNode.open({
-        id,
-        initialMembers,
-        stateMachine: new Names((name) => (id === 'n2' ? name : name.toLowerCase())),
-        log: memoryLog(),
-        snapshots: memorySnapshots(),
-        transport: network.transport(address),
-        foundingWaitMs: 0,
-      });
-      onTestFinished(() => node.close());
-      await serveNode(node, { variables: { HTTP_SERVER_PORT: `${port + at}` }, logger });
-      return node;
-    }),
-  );
-  const quorate = (command: string) => quorateAt(urls[0]!, [command, '--timeout=100s']);
-  await until('all members have published their URLs', async () => {
-    const { output } = await quorate('members');
-    return urls.every((url) => output.includes(url));
-  });
-  const add = (name: string) => nodes[0]!.propose(Buffer.from(name), { timeoutMs: 100_000 });
-  return { urls, quorate, add };
+  const machineOf = (id: string) => new Names((name) => (id === 'n2' ? name : name.toLowerCase()));
+  const cluster = await startCustomCluster(machineOf);
+  onTestFinished(cluster.close);
+  return cluster;
 }
 
 it('`compare` names the replica that differs, and its advice saves that replicaâ€™s state', async () => {
@@ -97,9 +47,9 @@ it('`compare` names the replica that differs, and its advice saves that replicaâ
   const dir = temporaryFolder(onTestFinished);
   const backUp = commandsIn(errors).find((command) => command.startsWith('quorate snapshot'))!;
   await paste(backUp.replace('URL', urls[1]!), dir);
-  const saved = new Names(String);
+  const saved = new Names();
   await readBackup(createReadStream(join(dir, 'FILE')), saved.restore());
-  expect(saved.names).toEqual(['lower', 'MiXed']);
+  expect(saved.all).toEqual(['lower', 'MiXed']);
 });
 
 it('`status` names the enabled features', async () => {

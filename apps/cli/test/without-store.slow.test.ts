@@ -4,80 +4,27 @@ import { buffer } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { nodeKinds } from '@quorate/contract';
 import { embed } from '@quorate/embed';
-import { serveNode } from '@quorate/node/server';
 import {
-  type Command,
   fileLog,
   fileSnapshots,
   inMemory,
-  memoryLog,
   memoryNetwork,
-  memorySnapshots,
   RaftNode,
   readBackup,
 } from '@quorate/raft';
-import { freePorts, temporaryFolder, until } from '@quorate/test-kit';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { temporaryFolder } from '@quorate/test-kit';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { paste } from './advice.js';
+import { logger, startCustomCluster, Texts } from './custom-cluster.js';
 import { containing } from './fixtures.js';
 import { quorateAt } from './quorate.js';
 
 /** A backup of the cluster below, after the command `12A`. */
 const recorded = fileURLToPath(new URL('exports/custom-0.18.snapshot', import.meta.url));
 const folder = temporaryFolder(afterAll);
-const ignore = () => undefined;
-const logger = { info: ignore, warn: ignore, error: ignore };
-
-class Seats {
-  taken: string[] = [];
-
-  apply({ data }: Command): void {
-    this.taken.push(Buffer.from(data).toString());
-  }
-
-  snapshot(): Uint8Array[] {
-    return this.taken.map((seat) => Buffer.from(seat));
-  }
-
-  restore() {
-    const taken: string[] = [];
-    return {
-      write: (chunk: Uint8Array) => void taken.push(Buffer.from(chunk).toString()),
-      finish: () => void (this.taken = taken),
-    };
-  }
-}
-
-let urls: string[];
-let nodes: RaftNode<void>[];
-const quorate = (line: string) => quorateAt(urls[0]!, [...line.split(' '), '--timeout=100s']);
-
-beforeAll(async () => {
-  const [network, port] = [memoryNetwork(), await freePorts(3)];
-  const initialMembers = ['n1', 'n2', 'n3'].map((id) => ({ id, address: `${id}:1` }));
-  urls = initialMembers.map((_, at) => `http://127.0.0.1:${port + at}`);
-  nodes = await Promise.all(
-    initialMembers.map(async ({ id, address }, at) => {
-      const node = await RaftNode.open({
-        id,
-        initialMembers,
-        stateMachine: new Seats(),
-        log: memoryLog(),
-        snapshots: memorySnapshots(),
-        transport: network.transport(address),
-        foundingWaitMs: 0,
-      });
-      await serveNode(node, { variables: { HTTP_SERVER_PORT: `${port + at}` }, logger });
-      return node;
-    }),
-  );
-  await until('all members have published their URLs', async () => {
-    const { output } = await quorate('members');
-    return urls.every((url) => output.includes(url));
-  });
-  await nodes[0]!.propose(Buffer.from('12A'), { timeoutMs: 100_000 });
-  return () => Promise.all(nodes.map((node) => node.close()));
-});
+const { urls, quorate, add, close } = await startCustomCluster(() => new Texts());
+afterAll(close);
+await add('12A');
 
 it('`status` finds all members, and has no column for keys or the quota', async () => {
   const { code, output } = await quorate('status');
@@ -136,7 +83,7 @@ it('`restore` gives a new node the state of a backup of 0.18', async () => {
   const cwd = temporaryFolder(onTestFinished);
   const [dir, address] = [join(cwd, 'n1'), '127.0.0.1:9000'];
   await paste(`quorate restore '${recorded}'`, cwd, { RAFT_NODE_ID: 'n1', RAFT_VOLUME_DIR: dir });
-  const stateMachine = new Seats();
+  const stateMachine = new Texts();
   await using node = await RaftNode.open({
     id: 'n1',
     stateMachine,
@@ -145,19 +92,19 @@ it('`restore` gives a new node the state of a backup of 0.18', async () => {
     transport: memoryNetwork().transport(address),
     foundingWaitMs: 0,
   });
-  expect(await node.read(() => stateMachine.taken, { timeoutMs: 100_000 })).toEqual(['12A']);
+  expect(await node.read(() => stateMachine.all, { timeoutMs: 100_000 })).toEqual(['12A']);
 });
 
 async function chunksOf(backup: AsyncIterable<Uint8Array>): Promise<Uint8Array[]> {
   const chunks: Uint8Array[] = [];
   const write = (chunk: Uint8Array) => void chunks.push(Buffer.from(chunk));
-  await readBackup(backup, { write, finish: ignore });
+  await readBackup(backup, { write, finish: () => undefined });
   return chunks;
 }
 
 /** Verifies a backup with these chunks, whose only member has announced this kind or none. */
 async function verifyAs(quorateKind: string | null, chunks: readonly Uint8Array[]) {
-  const stateMachine = Object.assign(new Seats(), { snapshot: () => chunks });
+  const stateMachine = Object.assign(new Texts(), { snapshot: () => chunks });
   await using node = await RaftNode.open({
     ...inMemory(),
     stateMachine,

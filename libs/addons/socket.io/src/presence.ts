@@ -35,7 +35,7 @@ interface Listener {
  * the lock `unlisted`, which tells all servers that their list is incomplete.
  */
 export class Presence {
-  /** The ids of the other servers; null while any server, including this one, is not listed. An outage changes nothing. */
+  /** The ids of the other servers; null while any server is unlisted. An outage keeps the list. */
   others: readonly string[] | null = null;
   readonly #ids = new Set<string>();
   #hasUnlisted = false;

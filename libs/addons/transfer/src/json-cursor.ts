@@ -33,7 +33,7 @@ export class JsonCursor {
     return pattern.test(this.text);
   }
 
-  /** Parses the next value, and moves past it. An error names the line at which the value begins. */
+  /** Parses the next value, and moves past it. An error names the value's first line. */
   value(): unknown {
     const start = this.#offset;
     const { end, isCut } = extentOfValue(this.text, start);

@@ -21,7 +21,7 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
   /** True until all startup hooks have run. The scheduler registers its jobs in one of them. */
   isStarting = true;
   readonly #jobs: ScheduledJob[] = [];
-  /** The runs that have begun, each with a function that stops its caller's wait for the cluster. */
+  /** Each run that has begun, with a function that ends its caller's wait for the cluster. */
   readonly #running = new Map<Promise<unknown>, () => void>();
 
   constructor(
@@ -54,8 +54,8 @@ export class ClusterJobs implements OnModuleInit, OnApplicationBootstrap {
   }
 
   /**
-   * With `waitForCompletion`, the scheduler's shutdown waits for a run without a limit. From now on,
-   * it waits only for the method itself. A pending claim continues, for at most `drainMs`.
+   * With `waitForCompletion`, the scheduler's shutdown waits for a run without a limit. From now
+   * on, it waits only for the method itself. A pending claim continues, for at most `drainMs`.
    */
   announceStop(): void {
     for (const release of this.#running.values()) release();

@@ -45,7 +45,7 @@ export const diskFiles: VolumeFiles = {
 
 const writeAt = promisify(write);
 
-/** Uses the descriptor: `FileHandle.write` is slower, and that of Yarn's Plug'n'Play cannot sync. */
+/** Uses the descriptor, because a `FileHandle` is slower, and cannot sync under Yarn's PnP. */
 class DiskFile implements VolumeFile {
   private readonly handle: FileHandle;
   /** -1 from the call of `close` on, so that later writes and syncs fail. */

@@ -258,20 +258,51 @@ describe('sessions', () => {
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(0);
     await vi.advanceTimersByTimeAsync(3000);
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
+  });
+
+  it.each([
+    [1, 5000],
+    [300, 5000],
+    [1, 50 * 60_000],
+  ])('let a write take one commit after %i writes and a pause of %i ms', async (count, pauseMs) => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(
+      pauseMs,
+      times(count, () => db.set('a', '1')),
+    );
+    cluster.received.length = 0;
+    for (let i = 0; i < 2; i++) await after(pauseMs, db.set('a', '1'));
+    const changes = cluster.received.filter(({ route }) => route !== 'GET /status');
+    expect(changes.map(({ route }) => route)).toEqual(['POST /batch', 'POST /batch']);
+  });
+
+  it('serve a write while their successor is being opened', async () => {
+    const cluster = new FakeCluster();
+    const db = cluster.connect();
+    await after(0, db.set('a', '1'));
+    cluster.answer('POST /sessions', 'silence');
+    await vi.advanceTimersByTimeAsync(5000);
+    expect(await after(0, db.set('a', '2'))).toEqual(written);
+    expect(numbers(cluster).at(-1)).toEqual({ id: 1, sequence: 2 });
+  });
+
+  it('get no successor if they were never used, so an idle client falls silent', async () => {
+    const cluster = new FakeCluster();
+    await after(2 * maxSessionTtlMs, cluster.connect().set('a', '1'));
+    expect(cluster.to('POST /sessions')).toHaveLength(2);
+    expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
     expect(vi.getTimerCount()).toBe(0);
   });
 
-  it('are kept after a pause, so that each later write is one request', async () => {
+  it('are closed with the client even while they are being opened', async () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();
-    for (let i = 0; i < 2; i++) await after(50 * 60_000, db.set('a', '1'));
-    cluster.received.length = 0;
-    for (let i = 0; i < 2; i++) await after(50 * 60_000, db.set('a', '1'));
-    expect(numbers(cluster)).toEqual([2, 3].map((sequence) => ({ id: 2, sequence })));
-    expect(cluster.received.filter(({ route }) => route.includes('/sessions'))).toEqual([]);
-    await vi.advanceTimersByTimeAsync(maxSessionTtlMs);
+    await after(0, db.set('a', '1'));
+    vi.advanceTimersByTime(5000);
+    await after(0, db.close());
+    expect(cluster.to('DELETE /sessions/1')).toHaveLength(1);
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
-    expect(vi.getTimerCount()).toBe(0);
   });
 
   it.each<[string, (db: Client) => Promise<unknown>]>([
@@ -284,8 +315,9 @@ describe('sessions', () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();
     await after(6000, db.set('a', '1'));
-    await after(6000, write(db));
+    await after(60_000, write(db));
     expect(cluster.to('DELETE /sessions/2')).toHaveLength(1);
+    expect(cluster.to('DELETE /sessions/3')).toHaveLength(0);
   });
 
   it('have a long time to live only one at a time', async () => {
@@ -307,9 +339,9 @@ describe('sessions', () => {
   it('are not kept if the node shortens their time to live', async () => {
     const cluster = new FakeCluster();
     const db = cluster.connect();
-    await after(6000, db.set('a', '1'));
+    await after(0, db.set('a', '1'));
     cluster.answer('POST /sessions', Response.json({ id: 99, ttlMs: 30_000 }));
-    expect(await after(6000, db.set('a', '1'))).toEqual(written);
+    await vi.advanceTimersByTimeAsync(10_000);
     expect(cluster.to('DELETE /sessions/99')).toHaveLength(1);
   });
 

@@ -1,5 +1,6 @@
 import { maxSessionTtlMs, SessionOpened } from '@quorate/contract';
 import type { Endpoint, Schema } from '../http/endpoint.js';
+import type { Query } from '../http/urls.js';
 import type { Nodes } from '../routing/nodes.js';
 
 /** A session that is not kept is closed after this idle time. So none needs keep-alives, and the cluster drops its results. */
@@ -20,13 +21,14 @@ export interface Session {
 }
 
 /**
- * The open sessions that no batch is using. When the last one has been idle, the next gets a long time to live and is kept, so
- * that a write after a pause needs no new session. A process that ends soon after its writes never has such a session.
+ * The open sessions that no batch is using. When the last one has been idle, a successor with a
+ * long time to live is opened and kept, so that a write after a pause takes only one commit. A
+ * process that ends soon after its writes never has such a session.
  */
 export class SessionPool {
   readonly #idle: { readonly session: Session; readonly timer: ReturnType<typeof setTimeout> }[] =
     [];
-  #wantsLongSession = false;
+  #replacement: Promise<void> | undefined;
 
   constructor(private readonly nodes: Nodes) {}
 
@@ -44,19 +46,16 @@ export class SessionPool {
       idle.session.takenAt = takenAt;
       return idle.session;
     }
-    const query = this.#wantsLongSession ? { ttlMs: maxSessionTtlMs } : {};
-    this.#wantsLongSession = false;
-    const request = { method: 'POST', path: '/sessions', query } as const;
-    const { id, ttlMs } = await node.json(request, SessionOpened, signal);
-    return { id, ttlMs, nextSequence: 1, takenAt };
+    return open(node, {}, signal);
   }
 
   /** @param hasLargeResults the cluster keeps the results of a session's latest batch until the session is closed */
   release(session: Session, hasLargeResults: boolean): void {
     const isOnlyLong = isLong(session) && !this.#idle.some((idle) => isLong(idle.session));
     const end = () => {
-      void this.#end(session);
-      this.#wantsLongSession = this.#idle.length === 0;
+      const isUsed = session.nextSequence > 1;
+      if (isUsed && this.#idle.length === 1) this.#replacement = this.#replace(session);
+      else void this.#end(session);
     };
     const timer = setTimeout(end, isOnlyLong && !hasLargeResults ? usableMs(session) : idleMs);
     // The timer must not keep Node.js alive. In a browser it is a number.
@@ -65,12 +64,25 @@ export class SessionPool {
   }
 
   async close(): Promise<void> {
+    await this.#replacement;
     await Promise.all([...this.#idle].map(({ session }) => this.#end(session)));
   }
 
-  /** Takes an idle session out of the pool at once, and closes it. Never rejects. */
+  /** Never rejects. The session serves writes until its successor is open or has failed. */
+  async #replace(session: Session): Promise<void> {
+    const signal = AbortSignal.timeout(backgroundTimeoutMs);
+    const leader = this.nodes.best('leader');
+    const successor = await open(leader, { ttlMs: maxSessionTtlMs }, signal).catch(() => null);
+    // The session leaves the pool first, because the pool keeps only one long session.
+    const ended = this.#end(session);
+    if (successor !== null) this.release(successor, false);
+    await ended;
+  }
+
+  /** Takes a session out of the pool at once and closes it, unless it is in use. Never rejects. */
   async #end(session: Session): Promise<void> {
     const position = this.#idle.findIndex((one) => one.session === session);
+    if (position === -1) return;
     clearTimeout(this.#idle.splice(position, 1)[0]?.timer);
     const request = { method: 'DELETE', path: `/sessions/${session.id}` } as const;
     const signal = AbortSignal.timeout(backgroundTimeoutMs);
@@ -79,6 +91,13 @@ export class SessionPool {
       .json(request, noAnswer, signal)
       .catch(() => undefined);
   }
+}
+
+async function open(node: Endpoint, query: Query, signal: AbortSignal): Promise<Session> {
+  const takenAt = Date.now();
+  const request = { method: 'POST', path: '/sessions', query } as const;
+  const { id, ttlMs } = await node.json(request, SessionOpened, signal);
+  return { id, ttlMs, nextSequence: 1, takenAt };
 }
 
 function isLong({ ttlMs }: Session): boolean {

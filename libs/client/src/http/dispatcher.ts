@@ -1,5 +1,3 @@
-import { nodeProcess } from '../runtime.js';
-
 /** The interface of undici through which the `fetch` of Node.js sends its requests. */
 export interface Dispatcher {
   readonly isMockActive?: boolean;
@@ -24,7 +22,7 @@ function dispatcherOfFetch(): Dispatcher | undefined {
 }
 
 /** The dispatcher of `fetch` in version 1, if it only connects. null if a proxy, mock or interceptor must see each request. */
-function plainDispatcher(): Dispatcher | null {
+export function plainDispatcher(): Dispatcher | null {
   const dispatcher = dispatcherOfFetch();
   if (dispatcher === undefined || !isPlain(globals[versionTwo] ?? dispatcher)) return null;
   return dispatcher.constructor.name === wrapperName || isPlain(dispatcher) ? dispatcher : null;
@@ -37,22 +35,6 @@ function plainDispatcher(): Dispatcher | null {
 export function withoutHttp2(): Dispatcher | undefined {
   const dispatcher = plainDispatcher();
   return dispatcher?.constructor.name === wrapperName ? dispatcher : undefined;
-}
-
-/** The dispatcher for a channel. null if each request has to use `fetch`. */
-export function channelDispatcher(): Dispatcher | null {
-  const dispatcher = plainDispatcher();
-  return dispatcher === null || mayBeTraced() ? null : dispatcher;
-}
-
-let requestEvents: { readonly hasSubscribers: boolean } | undefined;
-
-/** Tracers such as OpenTelemetry leave `fetch` as it is, and subscribe to its diagnostics, at any time. */
-function mayBeTraced(): boolean {
-  requestEvents ??= nodeProcess()
-    ?.getBuiltinModule?.('diagnostics_channel')
-    .channel('undici:request:create');
-  return requestEvents?.hasSubscribers ?? true;
 }
 
 function isPlain(agent: Dispatcher): boolean {

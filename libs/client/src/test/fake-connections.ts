@@ -34,7 +34,7 @@ export class FakeConnections {
         .then(accept)
         .catch((error: unknown) => handler.onError(error));
     };
-    const dispatcher = vi.spyOn(dispatchers, 'channelDispatcher').mockReturnValue({ dispatch });
+    const dispatcher = vi.spyOn(dispatchers, 'plainDispatcher').mockReturnValue({ dispatch });
     vi.stubGlobal('fetch', this.#fetch);
     onTestFinished(() => {
       dispatcher.mockRestore();

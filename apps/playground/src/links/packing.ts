@@ -11,14 +11,12 @@ export function jsonOf(value: unknown): string {
 export async function pack(value: unknown): Promise<string> {
   const packed = new Blob([jsonOf(value)]).stream().pipeThrough(new CompressionStream('gzip'));
   const bytes = new Uint8Array(await new Response(packed).arrayBuffer());
-  const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  return base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return bytes.toBase64({ alphabet: 'base64url', omitPadding: true });
 }
 
 /** @throws if the text is damaged, or unpacks to too much */
 export async function unpack(text: string, format: CompressionFormat): Promise<unknown> {
-  const binary = atob(text.replaceAll('-', '+').replaceAll('_', '/'));
-  const reader = new Blob([Uint8Array.from(binary, (character) => character.charCodeAt(0))])
+  const reader = new Blob([Uint8Array.fromBase64(text, { alphabet: 'base64url' })])
     .stream()
     .pipeThrough(new DecompressionStream(format))
     .pipeThrough(new TextDecoderStream())

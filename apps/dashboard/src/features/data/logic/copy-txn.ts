@@ -6,9 +6,7 @@ export type CopyVerb = 'Rename' | 'Duplicate';
 
 /** A transaction that applies only while `from` is as it was found, and `to` does not exist. */
 export function copyTxn(verb: CopyVerb, from: string, to: string, found: Shown): TxnRequest {
-  const value = btoa(
-    Array.from(bytesOf(found.value), (byte) => String.fromCharCode(byte)).join(''),
-  );
+  const value = bytesOf(found.value).toBase64();
   const lifetime = lifetimeToWrite(found);
   const set: TxnOperation = { type: 'set', key: to, value, encoding: 'base64', ...lifetime };
   return {

@@ -24,7 +24,7 @@ export function searchValues(page: readonly Searched[], text: string) {
   const items: Hit[] = [];
   let searchedBytes = 0;
   for (const { key, value, encoding, index } of page) {
-    const bytes = (encoding === 'utf8' ? utf8.encode(value) : atob(value)).length;
+    const bytes = (encoding === 'utf8' ? utf8.encode(value) : Uint8Array.fromBase64(value)).length;
     const found = encoding === 'utf8' && (literal.exec(value) ?? findAsShown(value));
     if (found) items.push({ key, bytes, index, excerpt: excerptOf(found) });
     else if (literal.test(key)) items.push({ key, bytes, index });

@@ -32,7 +32,22 @@ it.each<[string, Write[], number[]]>([
   ['the session changes', [['a', inSession(1)], ['b', inSession(2)], ['c']], [1, 2, 3]],
   ['a write has an idempotency key', [['a'], ['b', { key: 'k' }], ['c']], [1, 2, 3]],
   ['it has 128 keys', [[manyKeys], ['a'], ['b']], [1, 1, 2]],
-  ['it is large', [['a'], ['b', {}, 256 * 1024], ['c'], ['d']], [1, 2, 3, 3]],
-])('the writes of a batch share an entry until %s', async (_, writes, indexes) => {
+  ['it is large', [['a'], ['b', {}, 256 * 1024], ['c'], ['d']], [1, 2, 1, 1]],
+])('a write of a batch gets a later entry if %s', async (_, writes, indexes) => {
   expect(await indexesOf(writes)).toEqual(indexes);
+});
+
+it('repeated keys need only as many entries as the most frequent key has writes', async () => {
+  const writes = ['a', 'a', 'b', 'b', 'b', 'c', 'd', 'd'].map((key): Write => [key]);
+  expect(await indexesOf(writes)).toEqual([1, 2, 1, 2, 3, 1, 1, 2]);
+});
+
+it('a write follows the last entry of each of its keys, although an earlier one has space', async () => {
+  expect(await indexesOf([['a'], ['a'], ['b a'], ['b'], ['c']])).toEqual([1, 2, 3, 4, 1]);
+  const inSessions: Write[] = [
+    ['a', inSession(1)],
+    ['b', inSession(2)],
+    ['b', inSession(1)],
+  ];
+  expect(await indexesOf(inSessions)).toEqual([1, 2, 3]);
 });

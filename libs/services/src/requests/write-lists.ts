@@ -9,21 +9,29 @@ const MAX_BYTES = 256 * 1024;
 interface Listed<Result> {
   readonly sequence: number;
   readonly data: Uint8Array;
-  readonly session: ProposeOptions['session'];
   readonly resolve: (proposed: Proposed<Result>) => void;
   readonly reject: (error: unknown) => void;
 }
 
+/** The commands of one log entry. */
+interface List<Result> {
+  readonly session: ProposeOptions['session'];
+  readonly commands: Listed<Result>[];
+  keys: number;
+  bytes: number;
+}
+
 /**
- * Puts the writes of one batch into few log entries, in their order. No two commands of an entry name the same key, not
- * even to read it. So an index still identifies one value of a key, and a watch after a command's index misses no later
- * change of its keys.
+ * Puts the writes of one batch into few log entries. Each write joins the first entry that has space
+ * and follows all entries with its keys, so the writes of a key keep their order.
+ *
+ * No two commands of an entry name the same key, not even to read it. So an index still identifies
+ * one value of a key, and a watch after a command's index misses no later change of its keys.
  */
 export class WriteLists<Result> {
-  #list: Listed<Result>[] = [];
-  readonly #keys = new Set<string>();
-  #keyCount = 0;
-  #bytes = 0;
+  readonly #lists: List<Result>[] = [];
+  /** For each key, the position after the last list that names it. */
+  readonly #ends = new Map<string, number>();
 
   /** @param chain keeps the order of the entries through all faults */
   constructor(
@@ -39,41 +47,43 @@ export class WriteLists<Result> {
     { key, keyOwner, session }: Pick<ProposeOptions, 'key' | 'keyOwner' | 'session'>,
   ): Promise<Proposed<Result>> {
     if (key !== undefined) {
-      this.#send();
+      this.#sendAll();
       const { forward, chain } = this;
       return this.node.propose(data, { forward, chain, key, keyOwner, session });
     }
-    if (!this.#takes(data, keys, session)) this.#send();
-    if (this.#list.length === 0) void Promise.resolve().then(() => this.#send());
-    for (const name of keys) this.#keys.add(name);
-    this.#keyCount += keys.length;
-    this.#bytes += data.length;
+    if (this.#lists.length === 0) void Promise.resolve().then(() => this.#sendAll());
+    const list = this.#place(data.length, keys, session);
     return new Promise((resolve, reject) => {
-      this.#list.push({ sequence: session?.sequence ?? 0, data, session, resolve, reject });
+      list.commands.push({ sequence: session?.sequence ?? 0, data, resolve, reject });
     });
   }
 
-  #takes(data: Uint8Array, keys: readonly string[], session: ProposeOptions['session']): boolean {
-    return (
-      session?.id === this.#list[0]?.session?.id &&
-      this.#keyCount + keys.length <= MAX_KEYS &&
-      this.#bytes + data.length <= MAX_BYTES &&
-      !keys.some((name) => this.#keys.has(name))
-    );
+  #place(bytes: number, keys: readonly string[], session: ProposeOptions['session']): List<Result> {
+    let at = 0;
+    for (const name of keys) at = Math.max(at, this.#ends.get(name) ?? 0);
+    const fits = (list: List<Result>) =>
+      list.session?.id === session?.id &&
+      list.keys + keys.length <= MAX_KEYS &&
+      list.bytes + bytes <= MAX_BYTES;
+    let list = this.#lists[at];
+    while (list !== undefined && !fits(list)) list = this.#lists[++at];
+    list ??= this.#lists[at] = { session, commands: [], keys: 0, bytes: 0 };
+    list.keys += keys.length;
+    list.bytes += bytes;
+    for (const name of keys) this.#ends.set(name, at + 1);
+    return list;
   }
 
-  #send(): void {
+  #sendAll(): void {
+    this.#ends.clear();
+    for (const list of this.#lists.splice(0)) this.#send(list);
+  }
+
+  #send({ session, commands }: List<Result>): void {
     const { node, forward, chain } = this;
-    const commands = this.#list;
     const [first] = commands;
-    if (first === undefined) return;
-    this.#list = [];
-    this.#keys.clear();
-    this.#keyCount = 0;
-    this.#bytes = 0;
-    const { data, session } = first;
-    if (commands.length === 1) {
-      node.propose(data, { forward, chain, session }).then(first.resolve, first.reject);
+    if (first !== undefined && commands.length === 1) {
+      node.propose(first.data, { forward, chain, session }).then(first.resolve, first.reject);
       return;
     }
     const { id = 0, acknowledgedBelow = 0 } = session ?? {};

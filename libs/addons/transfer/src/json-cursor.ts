@@ -1,3 +1,4 @@
+import { closingQuote } from '@quorate/system/text';
 import { BadLine, formatsAdvice, lineAt } from './bad-line.js';
 
 /** More than the longest record needs: a value of 1 MiB, with six characters for each byte. */
@@ -102,16 +103,12 @@ export class JsonCursor {
 function extentOfValue(text: string, start: number): { end: number; isCut: boolean } {
   let depth = 0;
   let parts = 0;
-  let isInString = false;
   let at = start;
   for (; at < text.length; at++) {
     if (at - start > maxValueLength || parts > maxValueParts) return { end: at, isCut: true };
     const character = text.charAt(at);
-    if (isInString) {
-      if (character === '\\') at++;
-      else if (character === '"') isInString = false;
-    } else if (depth === 0 && at > start && !continuesLiteral(text, at)) break;
-    else if (character === '"') isInString = true;
+    if (depth === 0 && at > start && !continuesLiteral(text, at)) break;
+    if (character === '"') at = Math.min(closingQuote(text, at), start + maxValueLength);
     else if (character === '}' || character === ']') depth--;
     else if (character === ',') parts++;
     else if (character === '{' || character === '[') {
@@ -120,7 +117,7 @@ function extentOfValue(text: string, start: number): { end: number; isCut: boole
     }
     if (depth < 0) break;
   }
-  return { end: at, isCut: false };
+  return { end: Math.min(at, text.length), isCut: false };
 }
 
 /** Whether the characters before and at this offset can belong to one number, or to a word such as `null`. */

@@ -16,10 +16,7 @@ const Text = z
     error: ({ input }) =>
       input === undefined ? 'is missing' : 'must be a string in double quotes',
   })
-  .refine(
-    (text) => !/\p{Surrogate}/u.test(text),
-    'has half of a surrogate pair, which UTF-8 cannot store',
-  );
+  .refine((text) => text.isWellFormed(), 'has half of a surrogate pair, which UTF-8 cannot store');
 const Utf8 = Text.transform((text) => decodeValue(text));
 const Base64 = Text.pipe(z.base64('is not base64')).transform((text) =>
   decodeValue(text, 'base64'),

@@ -54,7 +54,7 @@ export function valueOf({ value, encoding }: JsonValue): Uint8Array {
 
 /** JSON can hold text that UTF-8 cannot. It would be stored as another text. */
 export function wellFormed(what: string, text: string): string {
-  if (/\p{Surrogate}/u.test(text)) throw badRequest(`The ${what} has half of a surrogate pair.`);
+  if (!text.isWellFormed()) throw badRequest(`The ${what} has half of a surrogate pair.`);
   return text;
 }
 

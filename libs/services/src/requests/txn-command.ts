@@ -109,7 +109,9 @@ export function reserveAnswer(
 /** In JSON, a control character takes up to six bytes. */
 function addedByEscapes(value: Uint8Array): number {
   let added = 0;
-  for (const byte of value) if (byte < 0x20) added += 5;
+  // An iterator would make this loop many times slower.
+  // oxlint-disable-next-line typescript/prefer-for-of
+  for (let i = 0; i < value.length; i++) if ((value[i] ?? 0) < 0x20) added += 5;
   return added;
 }
 

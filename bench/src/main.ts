@@ -30,6 +30,7 @@ import { sockets } from './parts/sockets.js';
 import { streams } from './parts/streams.js';
 import { ttl } from './parts/ttl.js';
 import { typed } from './parts/typed.js';
+import { versions as besideVersion } from './parts/versions.js';
 import { type PartResult, report } from './report.js';
 
 /** In the order of their execution. */
@@ -39,6 +40,7 @@ const parts: Record<string, Part> = {
   library,
   typed,
   http,
+  versions: besideVersion,
   delay,
   quiet,
   failover,
@@ -70,13 +72,15 @@ const help = `Measures Quorate on this machine. Compares it with etcd, NATS KV a
   npm run bench -- --only delay the same for one caller, with 1 ms of delay on each link
   npm run bench -- --rounds 10  ten rounds instead of three, and ten failovers instead of five
   npm run bench -- --dir /mnt/disk     volumes on another disk (default: ${tmpdir()})
-  npm run bench -- --beside previous   typed and the add-ons' parts also measure the previous release
+  npm run bench -- --beside previous   versions, typed and the add-ons' parts measure the previous release
   npm run bench -- --beside ../old     the same for another checkout, after its npm run prepare
+  npm run bench -- --loads 'wrk|keys'  in http, delay and versions, only the rows that match
   npm run bench -- --json figures.json
 
 Parts: ${partNames.join(', ')}.
 bench/README.md describes those with published figures. The others measure:
 
+  versions       the throughput and CPU time of Quorate's rows in http, as multiples of those of --beside
   library        the throughput of propose
   log            the log store, compared with a plain file
   typed          actions on typed state; replicas take turns, so at low concurrency the round-trip time dominates
@@ -105,6 +109,7 @@ const { values: options } = parseArgs({
     dir: { type: 'string', default: tmpdir() },
     json: { type: 'string' },
     beside: { type: 'string' },
+    loads: { type: 'string', default: '' },
     only: { type: 'string' },
     rounds: { type: 'string' },
   },
@@ -130,6 +135,7 @@ async function prepareRun(): Promise<Run> {
     quick,
     beside: beside === undefined ? undefined : await installOtherVersion(beside, dir),
     rounds: Number(rounds ?? (quick ? 1 : 3)),
+    loads: new RegExp(options.loads),
     failovers: Number(rounds ?? (quick ? 1 : 5)),
     seconds: quick ? 1 : 2,
     keys: quick ? 10_000 : 100_000,

@@ -21,9 +21,11 @@ export interface Run {
   readonly seconds: number;
   /** Number of keys from which the loads choose. */
   readonly keys: number;
+  /** Selects the loads of `http`, `delay` and `versions` by their names. */
+  readonly loads: RegExp;
   /** Failures of a leader for each system and signal. */
   readonly failovers: number;
-  /** The built package of another version, with which `typed` and the add-ons' parts compare. */
+  /** The built package of another version, with which `versions`, `typed` and the add-ons' parts compare. */
   readonly beside: string | undefined;
   readonly progress: (text: string) => void;
 }

@@ -5,7 +5,8 @@ import { report } from './report.js';
 const client = 'Quorate with quorate/client';
 
 function rounds(setup: Setup, rates: number[], rest: Partial<HttpFigure> = {}): HttpFigure[] {
-  const load = { setup, operation: 'writes', callers: 1, p50: 1, p99: 2, errors: 0 } as const;
+  const usage = { isBeside: false, nodeMicros: 1, clientMicros: 1, errors: 0 };
+  const load = { setup, operation: 'writes', callers: 1, p50: 1, p99: 2, ...usage } as const;
   return rates.map((rate) => ({ ...load, rate, ...rest }));
 }
 

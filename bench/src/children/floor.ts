@@ -19,9 +19,14 @@ function store(bytes: Buffer, onStored: () => void): void {
   });
 }
 
-// A follower sends back what it has stored. So the leader only counts bytes, and messages need no format.
-const server = createServer({ noDelay: true }, (leader) => {
-  leader.on('data', (bytes: Buffer) => store(bytes, () => leader.write(bytes)));
+// A member sends back what it has stored or committed. So a sender only counts bytes, and messages
+// need no format.
+const server = createServer({ noDelay: true }, (sender) => {
+  sender.on('data', (bytes: Buffer) => {
+    const respond = () => sender.write(bytes);
+    if (followers.length === 0) store(bytes, respond);
+    else void replicate().then(respond);
+  });
 });
 await once(server.listen(0, '127.0.0.1'), 'listening');
 

@@ -11,6 +11,8 @@ export interface Member {
 
 export abstract class Cluster<M extends Member = Member> implements AsyncDisposable {
   abstract readonly name: string;
+  /** The built package of another version of Quorate, if the members run that. */
+  checkout: string | undefined;
 
   /** @param dir directory of all volumes; it is deleted with the cluster */
   protected constructor(

@@ -32,7 +32,7 @@ export type Failure = 'SIGKILL' | 'SIGSTOP';
 
 /** A cluster that is used through its HTTP interface. */
 export abstract class HttpCluster extends Cluster<HttpMember> {
-  abstract override readonly name: 'quorate' | 'etcd' | 'hashicorp';
+  abstract override readonly name: 'quorate' | 'etcd' | 'hashicorp' | 'nest';
 
   /** A linearizable read. By default as in Quorate's REST API, which the service on hashicorp/raft has too. */
   readonly read: KeyedRequest = {

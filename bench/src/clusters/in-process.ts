@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { mkdtemp } from 'node:fs/promises';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { freePorts, type Program, until } from '@quorate/test-kit';
@@ -7,6 +8,7 @@ import type { Answer, Calls } from '../children/answer-calls.js';
 import type { EmbeddedCalls } from '../children/embedded.js';
 import type { FloorCalls } from '../children/floor.js';
 import type { LibraryCalls } from '../children/member.js';
+import { type Load, measureCalls, type Outcome } from '../load/load.js';
 import { Cluster, type Member, nodes, startChild } from './cluster.js';
 
 const ids = Array.from({ length: nodes }, (_, at) => `n${at + 1}`);
@@ -113,6 +115,21 @@ export class FloorCluster extends CallingCluster<CallingMember<FloorCalls>> {
     const followerPorts = members.slice(1).map(({ address }) => address);
     await members[0]?.call('lead', followerPorts);
     return new FloorCluster(dir, members);
+  }
+
+  /** Writes from this process, like the clients of the other systems. For one caller at a time. */
+  async clientLoad(load: Load): Promise<Outcome> {
+    const port = Number((await this.leader()).address);
+    const socket = connect({ port, host: '127.0.0.1', noDelay: true });
+    let onResponse = (): void => undefined;
+    socket.on('data', () => onResponse());
+    const set = (_key: string, text: string) =>
+      new Promise<void>((resolve) => {
+        onResponse = resolve;
+        socket.write(text);
+      });
+    const client = { set, get: () => Promise.resolve(null) };
+    return measureCalls(client, load).finally(() => socket.end());
   }
 }
 

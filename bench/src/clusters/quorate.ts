@@ -36,8 +36,10 @@ export class QuorateCluster extends HttpCluster {
     dir: string,
     private readonly network: Network,
     private readonly nodeArguments: readonly string[],
+    checkout: string | undefined,
   ) {
     super(dir, []);
+    this.checkout = checkout;
   }
 
   /** @param parent a directory on the measured disk */
@@ -48,7 +50,7 @@ export class QuorateCluster extends HttpCluster {
   ): Promise<QuorateCluster> {
     const dir = await mkdtemp(join(parent, 'quorate-'));
     const main = checkout === undefined ? ownMain : join(checkout, 'built/node/dist/split/main.js');
-    const cluster = new QuorateCluster(dir, network, [...nodeOptions, main]);
+    const cluster = new QuorateCluster(dir, network, [...nodeOptions, main], checkout);
     for (let at = 1; at <= nodes; at++) await cluster.add(`n${at}`, at === 1);
     return cluster;
   }

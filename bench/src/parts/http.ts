@@ -1,8 +1,11 @@
+import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { connect, type ConnectOptions, type ReadOptions, type SetOptions } from '@quorate/client';
+import { EmptyNest } from '../clusters/empty-nest.js';
 import type { HttpCluster } from '../clusters/http-cluster.js';
 import { EmbeddedCluster, FloorCluster, LibraryCluster } from '../clusters/in-process.js';
 import type { NatsCluster } from '../clusters/nats.js';
 import { hasEtcdLoad } from '../clusters/peers.js';
+import { cpuMsOf } from '../clusters/process-usage.js';
 import { setAndGet } from '../clusters/quorate.js';
 import { alone, httpSystems, nats, sideBySide } from '../clusters/side-by-side.js';
 import { goClientLoad } from '../load/go-client.js';
@@ -18,6 +21,7 @@ import {
 import { clientLoad, fill } from '../load/npm-clients.js';
 import { warmUp } from '../load/warm-up.js';
 import { hasWrk, wrkLoad } from '../load/wrk.js';
+import { entriesOf } from '../other-version.js';
 import { type Row, type Run, whole, withRange } from '../part.js';
 import { medianOutcome, ratio } from '../stats.js';
 
@@ -27,6 +31,8 @@ type Compared = HttpCluster | NatsCluster | EmbeddedCluster | FloorCluster | Lib
 const setups = {
   'Quorate with quorate/client': { writes: [256, 8, 1], reads: [256, 8, 1] },
   'Quorate with quorate/client and TTLs': { writes: [256], reads: [] },
+  'Quorate with quorate/client on 1,000 keys': { writes: [256], reads: [] },
+  'Quorate with quorate/client, traced': { writes: [1], reads: [1] },
   'Quorate with quorate/client on fetch': { writes: [1], reads: [1] },
   'Quorate with quorate/client, local reads': { writes: [], reads: [1] },
   'Quorate with wrk': { writes: [256], reads: [256] },
@@ -34,6 +40,8 @@ const setups = {
   'Quorate embedded': { writes: [256, 1], reads: [1] },
   'Quorate embedded, local reads': { writes: [], reads: [1] },
   'the floor': { writes: [1], reads: [] },
+  'the floor, embedded': { writes: [1], reads: [] },
+  'an empty Nest controller with wrk': { writes: [256], reads: [256] },
   "the library's propose": { writes: [256], reads: [] },
   'NATS KV with @nats-io/kv': { writes: [256, 8, 1], reads: [256, 8, 1] },
   'etcd with etcd3': { writes: [256, 8, 1], reads: [256, 8, 1] },
@@ -55,7 +63,7 @@ const client = 'Quorate with quorate/client';
 const embedded = 'Quorate embedded';
 const etcd3 = 'etcd with etcd3';
 const natsKv = 'NATS KV with @nats-io/kv';
-const floor = 'the floor';
+const floor = 'the floor, embedded';
 const propose = "the library's propose";
 const comparisons: readonly Comparison[] = [
   { ours: client, theirs: etcd3, callers: 1, times: { writes: 1.3, reads: 2 } },
@@ -89,7 +97,13 @@ interface NamedLoad {
 }
 
 /** The result of one load in one round. */
-export type HttpFigure = NamedLoad & Outcome;
+export interface HttpFigure extends NamedLoad, Outcome {
+  /** Whether it is of the other version. */
+  readonly isBeside: boolean;
+  /** CPU time for each call, of all members together and of this process. */
+  readonly nodeMicros: number;
+  readonly clientMicros: number;
+}
 /** The results of one load in all rounds. */
 type Rounds = readonly [HttpFigure, ...HttpFigure[]];
 type RunLoad = (load: Load) => Promise<Outcome>;
@@ -97,20 +111,22 @@ type RunLoad = (load: Load) => Promise<Outcome>;
 /** Compares writes and reads of all systems. */
 export async function http(run: Run): Promise<Row[]> {
   // In this order, most loads run right after the load that they are compared with.
-  const systems = [...nats, ...httpSystems, EmbeddedCluster, FloorCluster, LibraryCluster];
+  const ownProcesses = [EmptyNest, EmbeddedCluster, FloorCluster, LibraryCluster];
+  const systems = [...nats, ...httpSystems, ...ownProcesses];
   const starts = systems.map((system) => () => system.start(run.dir));
   return httpRows(await measureRounds(run, starts, [1, 8, 256]));
 }
 
 /** For each concurrency, all loads are warmed up. Then the systems take turns in each round. */
 export async function measureRounds(
-  { quick, rounds, seconds, keys, progress }: Run,
+  { quick, rounds, seconds, keys, loads, progress }: Run,
   starts: readonly (() => Promise<Compared>)[],
   callerCounts: readonly number[],
 ): Promise<HttpFigure[]> {
   const startsWithKeys = starts.map((start) => async () => {
     const cluster = await start();
     if (cluster.name === 'library' || cluster.name === 'floor') return cluster;
+    if (cluster.name === 'nest') return cluster;
     progress(`writing ${keys} keys: ${cluster.name}`);
     if (cluster.name === 'embedded') await (await cluster.leader()).call('fill', keys);
     else await fill(cluster, keys);
@@ -120,16 +136,17 @@ export async function measureRounds(
   await sideBySide(startsWithKeys, async (clusters) => {
     for (const callers of callerCounts) {
       if (!quick) {
-        await forEachLoad(clusters, callers, async (load, run) => {
+        await forEachLoad(clusters, callers, loads, async (load, run) => {
           progress(`warming up: ${nameOf(load)}`);
           await warmUp((limits) => run({ ...load, keys, ...limits }));
         });
       }
       for (let round = 1; round <= rounds; round++) {
-        await forEachLoad(clusters, callers, async (load, run) => {
+        const inTurn = round % 2 === 0 ? clusters.toReversed() : clusters;
+        await forEachLoad(inTurn, callers, loads, async (load, run, cluster) => {
           // Warms up client and cluster, and lets an election after the pause end.
           await run({ ...load, keys, seconds: 0.5 });
-          const figure = { ...load, ...(await run({ ...load, keys, seconds })) };
+          const figure = await measure(cluster, { ...load, keys, seconds }, run);
           progress(`round ${round} of ${rounds}: ${nameOf(figure)}: ${whole(figure.rate)}/s`);
           figures.push(figure);
         });
@@ -139,20 +156,38 @@ export async function measureRounds(
   return figures;
 }
 
+async function measure(cluster: Compared, load: NamedLoad & Load, run: RunLoad) {
+  const nodesMs = () => cluster.pids.reduce((sum, pid) => sum + cpuMsOf(pid), 0);
+  const [nodesBefore, ownBefore] = [nodesMs(), process.cpuUsage()];
+  const outcome = await run(load);
+  const { user, system } = process.cpuUsage(ownBefore);
+  const calls = outcome.rate * load.seconds;
+  return {
+    ...load,
+    ...outcome,
+    isBeside: cluster.checkout !== undefined,
+    nodeMicros: (1000 * (nodesMs() - nodesBefore)) / calls,
+    clientMicros: (user + system) / calls,
+  };
+}
+
 /** Visits writes and then reads with each client of these paused clusters that is listed for this number of callers. */
 async function forEachLoad(
   clusters: readonly Compared[],
   callers: number,
-  visit: (load: NamedLoad, run: RunLoad) => Promise<void>,
+  selected: RegExp,
+  visit: (load: NamedLoad, run: RunLoad, cluster: Compared) => Promise<void>,
 ): Promise<void> {
   for (const operation of operations) {
     for (const cluster of clusters) {
-      const own = clientsOf(cluster).flatMap(([setup, run]) =>
-        run && setups[setup][operation].some((count) => count === callers) ? { setup, run } : [],
-      );
+      const own = clientsOf(cluster).flatMap(([setup, run]) => {
+        const load = { setup, operation, callers };
+        const isListed = setups[setup][operation].some((count) => count === callers);
+        return run && isListed && selected.test(nameOf(load)) ? { load, run } : [];
+      });
       if (own.length === 0) continue;
       await alone(cluster, async () => {
-        for (const { setup, run } of own) await visit({ setup, operation, callers }, run);
+        for (const { load, run } of own) await visit(load, run, cluster);
       });
     }
   }
@@ -163,7 +198,12 @@ function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
   switch (cluster.name) {
     case 'quorate':
       return [
-        ['Quorate with quorate/client', (load) => clientLoad(cluster, load)],
+        ['Quorate with quorate/client', optionsLoad(cluster)],
+        [
+          'Quorate with quorate/client on 1,000 keys',
+          (load) => optionsLoad(cluster)({ ...load, keys: 1000 }),
+        ],
+        ['Quorate with quorate/client, traced', traced(optionsLoad(cluster))],
         // A client that is given a `fetch` sends each batch as an HTTP request.
         ['Quorate with quorate/client on fetch', optionsLoad(cluster, { connect: { fetch } })],
         ['Quorate with quorate/client and TTLs', optionsLoad(cluster, { set: withTtl })],
@@ -186,7 +226,12 @@ function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
         ],
       ];
     case 'floor':
-      return [['the floor', async (load) => (await cluster.leader()).call('measure', load)]];
+      return [
+        ['the floor', (load) => cluster.clientLoad(load)],
+        ['the floor, embedded', async (load) => (await cluster.leader()).call('measure', load)],
+      ];
+    case 'nest':
+      return [['an empty Nest controller with wrk', hasWrk && ((load) => wrkLoad(cluster, load))]];
     case 'library':
       return [["the library's propose", (load) => proposeLoad(cluster, load)]];
     case 'nats':
@@ -202,13 +247,23 @@ function clientsOf(cluster: Compared): [Setup, false | RunLoad][] {
   }
 }
 
-/** A load of Quorate's client with other options than its defaults. */
+/** Subscribes to the diagnostics of `fetch` during the load, as OpenTelemetry does. */
+function traced(run: RunLoad): RunLoad {
+  const trace = () => undefined;
+  return (load) => {
+    subscribe('undici:request:create', trace);
+    return run(load).finally(() => unsubscribe('undici:request:create', trace));
+  };
+}
+
+/** A load of Quorate's client, in the version of the cluster's nodes. */
 function optionsLoad(
   cluster: HttpCluster,
-  options: { connect?: ConnectOptions; set?: SetOptions; get?: ReadOptions },
+  options: { connect?: ConnectOptions; set?: SetOptions; get?: ReadOptions } = {},
 ): RunLoad {
   return async (load) => {
-    await using db = connect(await cluster.leaderUrl(), options.connect);
+    const version = await entriesOf(cluster.checkout, ['client'], { connect });
+    await using db = version.connect(await cluster.leaderUrl(), options.connect);
     const withOptions: KeyClient = {
       set: (key, text) => db.set(key, text, options.set),
       get: (key) => db.get(key, options.get),

@@ -7,9 +7,11 @@ import { limitRows } from './limits.js';
 import { lockRows } from './locks.js';
 import { idleMemoryRow } from './quiet.js';
 import { typedRows } from './typed.js';
+import { versionRows } from './versions.js';
 
 function http(setup: Setup, rate: number, rest: Partial<HttpFigure> = {}): HttpFigure {
-  return { setup, operation: 'writes', callers: 256, rate, p50: 1, p99: 9, errors: 0, ...rest };
+  const load = { setup, operation: 'writes', callers: 256, isBeside: false } as const;
+  return { ...load, rate, p50: 1, p99: 9, errors: 0, nodeMicros: 40, clientMicros: 10, ...rest };
 }
 
 const client = 'Quorate with quorate/client';
@@ -56,7 +58,7 @@ test.each([
 
 test.each([
   [40, "the library's propose", 256],
-  [60, 'the floor', 1],
+  [60, 'the floor, embedded', 1],
 ] as const)(
   'the embedded client needs %d percent of the rate of %s, with any p99',
   (share, setup, callers) => {
@@ -124,4 +126,17 @@ test("a fleet may use three times etcd's CPU, and may lose no lease", () => {
     passed(fleetRows(100, [{ ...rest, system: 'quorate', cpuPercent }, etcd]));
   expect(at(30)).toEqual([true, true, false, true]);
   expect(at(31)).toEqual([false, true, false, true]);
+});
+
+test('two versions are compared round by round, whichever ran first', () => {
+  const other = { isBeside: true, nodeMicros: 80 };
+  const figures = [
+    http(client, 200),
+    http(client, 100, other),
+    http(client, 100, other),
+    http(client, 400),
+  ];
+  expect(versionRows(figures).map(({ value }) => value)).toEqual([
+    '300/s, ×3 (2–4); CPU of the nodes 40 µs, ×0.5 (0.5–0.5); of the client 10 µs, ×1 (1–1); 0 errors',
+  ]);
 });

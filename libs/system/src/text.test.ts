@@ -12,3 +12,8 @@ it.each(['', 'a,[', '"', '\\', '\\"', '"\\\\', 'ü\n"—"'])(
 it.each(['"', '"a', '"a\\"', '"a\\'])('the unclosed string %s ends with the text', (text) => {
   expect(closingQuote(text, 0)).toBe(text.length);
 });
+
+it('a string may have millions of escapes', () => {
+  const json = JSON.stringify('"a'.repeat(5_000_000));
+  expect(closingQuote(json, 0)).toBe(json.length - 1);
+});

@@ -8,15 +8,16 @@ export function decodeText(bytes: Uint8Array, options?: { readonly fatal: boolea
   return new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', options).decode(bytes);
 }
 
+/** A piece of a JSON string. The limit of its escapes bounds the stack of the search. */
+const stringPiece = /[^"\\]*(?:\\.[^"\\]*){0,1000}/sy;
+
 /**
  * The offset of the quote that closes the JSON string at `start`, or the text's length if none does.
- * A search is many times faster than a loop over the characters of a large value.
+ * A regular expression is faster than a loop over the characters of a large value.
  */
 export function closingQuote(text: string, start: number): number {
-  for (let at = text.indexOf('"', start + 1); at !== -1; at = text.indexOf('"', at + 1)) {
-    let backslashes = 0;
-    while (text[at - 1 - backslashes] === '\\') backslashes++;
-    if (backslashes % 2 === 0) return at;
-  }
-  return text.length;
+  stringPiece.lastIndex = start + 1;
+  do stringPiece.test(text);
+  while (text[stringPiece.lastIndex] === '\\' && stringPiece.lastIndex + 1 < text.length);
+  return text[stringPiece.lastIndex] === '"' ? stringPiece.lastIndex : text.length;
 }

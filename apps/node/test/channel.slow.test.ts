@@ -354,6 +354,14 @@ describe('a client', () => {
     expect(proxy.requests).toEqual([]);
   });
 
+  it('serializes a large value only for HTTP', async () => {
+    const { db, proxy } = await withChannel();
+    const send = vi.spyOn(Channel.prototype, 'send');
+    await db.set('large', 'x'.repeat(maxChannelRequestBytes));
+    expect(proxy.requests).toEqual(['POST /batch']);
+    expect(send.mock.calls.filter(([{ path }]) => path === '/batch')).toEqual([]);
+  });
+
   it('closes its channel when it is closed', async () => {
     const { db, proxy } = await withChannel();
     const end = vi.spyOn(Channel.prototype, 'end');

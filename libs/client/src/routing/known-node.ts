@@ -3,6 +3,7 @@ import {
   clusterHeader,
   isCarried,
   isKeptResult,
+  maxChannelRequestBytes,
   NodeReport,
 } from '@quorate/contract';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
@@ -113,10 +114,12 @@ export class KnownNode extends Endpoint {
   }
 
   override async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
-    const { method = 'GET', path, headers, body, json } = request;
+    const { method = 'GET', path, headers, body, json, minBytes = 0 } = request;
     const fits = isCarried(method, path) && headers === undefined && !(body instanceof Uint8Array);
     const channel = this.#channels?.present;
-    if (!fits || !channel?.isUsable) return super.json(request, schema, signal);
+    if (!fits || minBytes >= maxChannelRequestBytes || !channel?.isUsable) {
+      return super.json(request, schema, signal);
+    }
     this.cluster.hasChannels = true;
     const query = queryText(request.query).slice(1);
     const message = { method, path, query, cluster: this.cluster.id ?? undefined, body, json };

@@ -5,7 +5,7 @@ import { replicate, Replicated } from '@quorate/typed';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fromEnvironment, fromEnvironmentWithoutPort } from './from-environment.js';
-import { readServedConfig } from './served-config.js';
+import { readServedVariables, servedConfigOf } from './served-config.js';
 
 const member = { RAFT_NODE_ID: 'a', RAFT_INITIAL_MEMBERS: 'a=localhost:9000' };
 
@@ -67,7 +67,8 @@ test('a node without the store warns of each port that QUORATE_INSECURE opens, a
   expect(warn).not.toHaveBeenCalled();
   fromEnvironment({ ...member, ...insecure, RAFT_HOST: '0.0.0.0' });
   expect(warn.mock.lastCall?.[0]).toMatch(/allows RAFT_HOST=0.0.0.0 without TLS.*port 9000/);
-  const { warnings } = readServedConfig('a', 'a.example', { ...insecure, HTTP_HOST: '0.0.0.0' });
+  const variables = readServedVariables({ ...insecure, HTTP_HOST: '0.0.0.0' });
+  const { warnings } = servedConfigOf('a', 'a.example', variables);
   expect(warnings.join()).toMatch(/allows HTTP_HOST=0.0.0.0 without access tokens.*port 8000/);
 });
 

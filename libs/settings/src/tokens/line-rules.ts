@@ -36,7 +36,7 @@ export function slipIn(rights: string, token: string, name: readonly string[]): 
     : null;
 }
 
-/** The words of a text that are valid tokens, also if a quote or a separator touches them. */
+/** The words that are valid tokens, whatever touches them. An email address is one word. */
 export function tokensIn(text: string): string[] {
-  return text.split(/[\s"',;]/).filter((word) => validToken.test(word));
+  return text.split(/[^\w.~+/=@-]/).filter((word) => validToken.test(word));
 }

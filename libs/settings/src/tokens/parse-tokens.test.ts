@@ -131,6 +131,7 @@ it.each([
     `operator billing-service-of-the-shop-in-europe ${first}`,
     `reader ${second}0 boboperator ${first} alice`,
     `reader ${second}0 "${first}", bob`,
+    `reader ${second}0 bob (was:${first})`,
   ].map((line) => [line, 'itself a valid token']),
   ...['team-a writer:a/', 'team-a prefix=a', 'a/* team-a', 'team-a "a/"'].map((name) => [
     `writer ${first} ${name}`,

@@ -69,10 +69,10 @@ describe('a JSON body', () => {
     ['too many levels', '['.repeat(20), 'too complex'],
     ['too many values', `[${'1,'.repeat(1000)}1]`, 'too complex'],
   ])('with %s is refused with the reason, and the audit logs it', async (_, body, message) => {
+    const logged = () => node.output.split('POST /probe: 400 bad-request').length;
+    const before = logged();
     expect((await failure(post('/probe', body, json), 400)).message).toContain(message);
-    expect(node.output).toContain(
-      `${`POST /probe ${body.slice(0, 1000)}`.trim()}: 400 bad-request`,
-    );
+    expect(logged()).toBe(before + 1);
   });
 
   it('with another content type is refused', async () => {

@@ -24,15 +24,7 @@ declare module 'fastify' {
 /** What the audit needs of a request, over HTTP or on a channel. */
 export type AuditedRequest = Pick<
   FastifyRequest,
-  | 'token'
-  | 'senderAddress'
-  | 'isLogged'
-  | 'method'
-  | 'params'
-  | 'query'
-  | 'body'
-  | 'rawBody'
-  | 'given'
+  'token' | 'senderAddress' | 'isLogged' | 'method' | 'params' | 'query' | 'body' | 'given'
 > & { readonly routeOptions: { readonly url?: string | undefined } };
 
 /** For a request that Fastify has not seen. Its body is never logged. */
@@ -90,9 +82,10 @@ export class AuditInterceptor implements NestInterceptor {
   }
 }
 
-/** What a request is aimed at. The other parameters of a refused request are unchecked: values, secrets or padding. */
+/** With these statuses, the input may be unchecked, and so hold values, secrets or padding. */
+const rejections = [400, 403, 413, 415, 429];
+/** What a request is aimed at. Of a rejected request, nothing else is logged. */
 const targets = ['key', 'name', 'prefix', 'all', 'to', 'nodeId'];
-const MAX_INVALID_BYTES = 1000;
 const MAX_LISTED_KEYS = 10;
 
 /**
@@ -101,12 +94,13 @@ const MAX_LISTED_KEYS = 10;
  * @param status of the answer
  */
 function describeRequest(request: AuditedRequest, status: number): string {
-  const isRefused = status === 400 || status === 403;
+  const isRefused = rejections.includes(status);
   const query = Object.entries(inputOf(request).query as RawQuery)
     .filter(([name]) => (isRefused ? targets.includes(name) : name !== '_'))
     .map(([name, value]) => `${word(name)}=${word(String(value))}`)
     .join('&');
-  return `${routeOf(request)}${query && `?${query}`} ${bodyOf(request, status)}`.trimEnd();
+  const body = isRefused ? '' : bodyOf(request);
+  return `${routeOf(request)}${query && `?${query}`} ${body}`.trimEnd();
 }
 
 function describeRemoval(request: AuditedRequest, keys: readonly string[]): string {
@@ -136,10 +130,9 @@ function routeOf(request: AuditedRequest): string {
 }
 
 /** The fields of a form are in the query. */
-function bodyOf(request: AuditedRequest, status: number): string {
+function bodyOf(request: AuditedRequest): string {
   const { body } = inputOf(request);
-  if (status === 400) return request.rawBody?.toString('utf8', 0, MAX_INVALID_BYTES) ?? '';
-  if (status === 403 || body === undefined) return '';
+  if (body === undefined) return '';
   return JSON.stringify(body, (_name, value: unknown) =>
     typeof value === 'string' ? shortened(value) : value,
   );

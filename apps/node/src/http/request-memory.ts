@@ -51,7 +51,7 @@ export function installRequestMemory(server: FastifyInstance, budget: NodeBudget
       request.memory?.release();
       return done(null, payload);
     }
-    request.body = request.rawBody = request.value = request.given = undefined;
+    request.body = request.value = request.given = undefined;
     const memory = memoryOf(request);
     whenSent(reply, () => memory.release());
     const fits = memory.resize(bytes);

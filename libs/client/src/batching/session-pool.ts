@@ -79,7 +79,7 @@ export class SessionPool {
     await ended;
   }
 
-  /** Takes a session out of the pool at once and closes it, unless it is in use. Never rejects. */
+  /** Synchronously removes a session from the pool, and closes it unless in use. Never rejects. */
   async #end(session: Session): Promise<void> {
     const position = this.#idle.findIndex((one) => one.session === session);
     if (position === -1) return;

@@ -300,6 +300,8 @@ export class Driver<Result = unknown> implements NodeContext {
     this.timerAt = Infinity;
     if (!this.running) return;
     this.meters.ticked(clock.now() - dueAt, this.tuning.timing);
+    // Otherwise an idle node would seem as stale as its last entry while it applies the next one.
+    this.staleness();
     if (core.nextDeadline() <= clock.now()) this.step({ type: 'tick' });
     else this.setTimer();
   }

@@ -32,6 +32,8 @@ export interface NodeInternals {
   cutOff(): NodeId[];
   /** `RaftNode.unreadiness`, regardless of whether this node can forward requests to its leader. */
   replicaUnreadiness(): string | null;
+  /** Whether the node has applied what was committed a moment ago. Cheap enough for each entry. */
+  isUpToDate(): boolean;
   /** Sends the messages that the node has delayed for this peer. */
   sendWaiting(peer: NodeId): void;
   /**

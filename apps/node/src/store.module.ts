@@ -2,6 +2,7 @@ import { type DynamicModule, Module } from '@nestjs/common';
 import { NodeMachine, type OpenNode } from '@quorate/embed/internals';
 import {
   BatchService,
+  HistoryService,
   KvService,
   LeaseService,
   LimitService,
@@ -10,6 +11,7 @@ import {
   WatchService,
 } from '@quorate/services';
 import { BatchController } from './controllers/batch.controller.js';
+import { HistoryController } from './controllers/history.controller.js';
 import { KeysController } from './controllers/keys.controller.js';
 import { LeasesController } from './controllers/leases.controller.js';
 import { LimitsController } from './controllers/limits.controller.js';
@@ -33,6 +35,7 @@ import { StoreMetrics } from './metrics/store-metrics.js';
   controllers: [
     KeysController,
     SetGetRemoveController,
+    HistoryController,
     UsageController,
     LimitsController,
     BatchController,
@@ -53,6 +56,7 @@ export class StoreModule {
         { provide: NodeMachine, useValue: open.machine },
         { provide: KvService, useValue: open.kv },
         { provide: BatchService, useValue: open.batch },
+        { provide: HistoryService, useValue: open.history },
         { provide: UsageService, useValue: open.usage },
         { provide: LimitService, useValue: open.limits },
         { provide: LeaseService, useValue: open.leases },

@@ -181,7 +181,8 @@ export abstract class ClusterCalls {
     send: (node: KnownNode, signal: AbortSignal) => Promise<T>,
   ): Promise<T> {
     const way = {
-      target: targetOf(request.query),
+      // Each node has its own history, so the order of the given URLs chooses the node.
+      target: request.path === '/history' ? 'first' : targetOf(request.query),
       effect: effectOf(request),
       lane: laneOf(request),
     };

@@ -9,6 +9,7 @@ export * from './events.js';
 export * from './faults.js';
 export * from './folders.js';
 export * from './health.js';
+export * from './history.js';
 export * from './key-order.js';
 export * from './kv.js';
 export * from './leases.js';

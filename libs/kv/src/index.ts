@@ -2,6 +2,9 @@ export { isUtf8, nextTurn } from './platform.js';
 export type { EndedLease, Holder, StoreChange, StoreWatcher } from './store/changes.js';
 export { KvCommandError } from './store/command-bytes.js';
 export { conditionOf, isMet } from './store/condition.js';
+export type { PastChange } from './store/history/change-block.js';
+export { findChanges } from './store/history/find-changes.js';
+export type { KeyHistory } from './store/history/key-history.js';
 export type { Check, Condition, Operation, Tags } from './store/json-command.js';
 export { isKeyCommand, type KeyCommand, keysOf } from './store/key-command.js';
 export {

@@ -59,6 +59,7 @@ export function logLimits({ bufferBytes }: MemoryPlan): Partial<Limits> {
   return { maxUncommittedBytes: bytes, snapshotBytes: bytes, snapshotPercent: 100 };
 }
 
+/** The size of each of the two histories: that of the watches, and that of the keys. */
 export function historyBytes({ bufferBytes }: MemoryPlan): number {
   return Math.min(bufferBytes / 2, 32 * MIB);
 }

@@ -9,7 +9,7 @@ import { readQuery } from './key-call.js';
 
 // Calls for all keys with a prefix, which take one request for each thousand keys.
 
-const maxPage = 1000;
+export const maxPage = 1000;
 
 /** A key without its value. */
 export interface ListedKey {

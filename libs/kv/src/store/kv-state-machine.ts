@@ -18,6 +18,7 @@ import {
 import { isMet } from './condition.js';
 import { leaseCost } from './costs.js';
 import { countingDeadline, isLeaseDeadline, ownerOfDeadline } from './deadline-names.js';
+import { KeyHistory } from './history/key-history.js';
 import {
   coordination,
   decodeCommand,
@@ -71,6 +72,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
   readonly hasStableSnapshots = true;
   readonly lockWaits = new LockWaits();
   readonly recentEffects = new RecentEffects();
+  readonly history = new KeyHistory();
   /** Since this process started, for metrics. */
   readonly counts = {
     transactions: 0,
@@ -127,6 +129,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   apply({ index, data, isInList }: Command): KvResult {
     const command = decodeCommand(data);
+    this.history.enter(index);
     if (command.type === 'txn') this.counts.transactions++;
     const result = applyCommand(this.#store, command, index);
     if ('quota' in result) this.#countRefusal(result.subject);
@@ -145,6 +148,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
   }
 
   expired(names: Iterable<string>, { index }: LogPlace): void {
+    this.history.enter(index);
     for (const name of names) {
       if (name === countingDeadline) this.#store.limits.count();
       else this.#expire(ownerOfDeadline(name), index);
@@ -155,6 +159,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
 
   /** The old cluster may have ended these leases, and granted their locks to others. */
   clusterReplaced({ index }: LogPlace): void {
+    this.history.enter(index);
     const ids = Array.from(this.#store.leases.after(0), ({ id }) => id);
     this.#expireLeases(ids, index);
     this.#report(index);
@@ -199,6 +204,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
         reader.finish();
         this.#store = store;
         this.#loading = null;
+        this.history.clear();
         this.#watchers.replaced();
         this.lockWaits.wakeAll();
       },
@@ -214,6 +220,7 @@ export class KvStateMachine implements StateMachine<KvResult> {
         decided: (request) => this.lockWaits.wake(request),
       },
       this.#quota,
+      this.history,
       (name) => this.#enabledFeatures.includes(name),
     );
   }

@@ -2,11 +2,13 @@ import type { Lifetime, QuotaParts } from '@quorate/contract';
 import type { Deadlines } from '@quorate/raft';
 import { KEY_OVERHEAD, keyCost, lifetimeCost } from './costs.js';
 import { countingDeadline, keyDeadline } from './deadline-names.js';
+import type { KeyHistory } from './history/key-history.js';
 import type { CommandOf, EndingCommand } from './kv-command.js';
 import type { Refusal } from './kv-result.js';
 import { evictionsFeature, Leases } from './leases.js';
 import { PrefixLimits } from './limits/prefix-limits.js';
 import { Locks, type StoreEffects } from './locks.js';
+import { sortKeyOf } from './memory/key-record.js';
 import { type Quota, reserveFeature } from './quota.js';
 import type { StoreRecord } from './store-records.js';
 import type { StoredBytes } from './stored-bytes.js';
@@ -15,17 +17,22 @@ import { StoredKeys, type StoredValue } from './stored-keys.js';
 /** A value with its lease and the time that it has left, if it expires. */
 export type TimedValue = StoredValue & Lifetime;
 
+/** How a key is deleted, or the lifetime that a write gives it. */
+export type KeyOutcome = 'remove' | 'expire' | Lifetime;
+
 /** Keys, leases, locks and limits, and the changes that concern more than one of them. */
 export class Store {
   readonly keys = new StoredKeys();
   readonly leases: Leases;
   readonly locks: Locks;
   readonly limits: PrefixLimits;
+  #isInTransaction = false;
 
   constructor(
     private readonly deadlines: Deadlines,
     private readonly effects: StoreEffects,
     private readonly quota: Quota,
+    private readonly history: KeyHistory,
     /** Whether the entries so far have switched a feature on. */
     private readonly hasFeature: (name: string) => boolean,
   ) {
@@ -109,6 +116,7 @@ export class Store {
    * @param lifetime replaces the key's TTL and lease; null keeps them. The caller has checked the lease.
    */
   set(key: string, value: StoredBytes, lifetime: Lifetime | null, index: number): boolean {
+    this.#record(key, lifetime ?? {});
     const bytesBefore = this.keys.bytes;
     const stored = this.keys.write(key, value, index);
     const existed = stored.version > 1;
@@ -130,6 +138,7 @@ export class Store {
 
   /** Returns whether the key existed. */
   remove(key: string, type: 'remove' | 'expire'): boolean {
+    this.#record(key, type);
     const bytesBefore = this.keys.bytes;
     if (!this.keys.delete(key)) return false;
     const cleared = this.#clearLifetime(key);
@@ -138,6 +147,17 @@ export class Store {
     this.limits.changed(key, this.keys.bytes - bytesBefore - KEY_OVERHEAD - lifetimeBytes);
     this.effects.changed({ type, key });
     return true;
+  }
+
+  /**
+   * Runs the writes of a transaction. The history gets only their outcome for each key, because no
+   * client could see the values in between.
+   */
+  commit(outcomes: ReadonlyMap<string, KeyOutcome>, writes: readonly (() => void)[]): void {
+    for (const [key, outcome] of outcomes) this.#record(key, outcome);
+    this.#isInTransaction = true;
+    for (const write of writes) write();
+    this.#isInTransaction = false;
   }
 
   /** Removes the leases with their keys and their requests for locks. */
@@ -179,10 +199,25 @@ export class Store {
     return refused;
   }
 
-  /** Whether a key has a TTL or a lease. */
+  /**
+   * Adds a change to the history, before it is made. A value with a TTL or a lease is left out: it
+   * must neither outlive its end, nor return without one.
+   */
+  #record(key: string, outcome: KeyOutcome): void {
+    if (this.#isInTransaction) return;
+    const record = this.keys.recordOf(key);
+    // A deadline that has passed is already gone.
+    const isKept = record !== undefined && outcome !== 'expire' && !this.#expires(key);
+    const former = isKept ? record : sortKeyOf(key);
+    if (typeof outcome === 'object')
+      this.history.add(record ? 'overwrite' : 'create', outcome, former);
+    else if (record !== undefined) this.history.add(outcome, {}, former);
+  }
+
+  /** Whether a key has a TTL or a lease. A lease that ends loses its deadline before its keys. */
   #expires(key: string): boolean {
-    if (this.deadlines.size === 0) return false;
-    return this.deadlines.has(keyDeadline(key)) || this.leases.leaseOf(key) !== undefined;
+    if (this.leases.leaseOf(key) !== undefined) return true;
+    return this.deadlines.size > 0 && this.deadlines.has(keyDeadline(key));
   }
 
   /** Returns what that counts towards the quota. */

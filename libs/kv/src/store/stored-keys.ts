@@ -88,10 +88,18 @@ export class KeysView {
 
   /** The records as a snapshot has them. They are the store's own memory, so copy each in the same turn. */
   *records(): Generator<Buffer, void, undefined> {
-    for (const address of this.index.from('')) {
-      const buffer = this.buffers.at(address);
-      yield buffer.subarray(offsetOf(address), recordEnd(buffer, offsetOf(address)));
-    }
+    for (const address of this.index.from('')) yield this.#recordAt(address);
+  }
+
+  /** One of the `records`. It is valid until the next write. */
+  recordOf(key: string): Buffer | undefined {
+    const address = this.index.get(sortKeyOf(key));
+    return address === undefined ? undefined : this.#recordAt(address);
+  }
+
+  #recordAt(address: Address): Buffer {
+    const buffer = this.buffers.at(address);
+    return buffer.subarray(offsetOf(address), recordEnd(buffer, offsetOf(address)));
   }
 
   protected storedAt(address: Address): StoredValue {

@@ -4,7 +4,7 @@ import type { Check, Operation } from './json-command.js';
 import type { CommandOf } from './kv-command.js';
 import { type KeyChanged, type Refusal, refusal, type TxnDone } from './kv-result.js';
 import type { Limit } from './limits/prefix-limits.js';
-import type { Store, TimedValue } from './store.js';
+import type { KeyOutcome, Store, TimedValue } from './store.js';
 import { bytesOf, encodingOf, type StoredBytes, toJson, toStored } from './stored-bytes.js';
 
 /** About the size of one result without its value. */
@@ -61,6 +61,7 @@ class Draft {
   readonly #values = new Map<string, TimedValue | undefined>();
   /** The number of added keys for each lease. */
   readonly #addedKeys = new Map<number, number>();
+  readonly #outcomes = new Map<string, KeyOutcome>();
   readonly #writes: (() => void)[] = [];
 
   constructor(
@@ -86,6 +87,7 @@ class Draft {
       case 'remove':
         this.#countKeys(before?.lease, -1);
         this.#replace(key, before, undefined);
+        this.#outcomes.set(key, 'remove');
         this.#writes.push(() => void this.store.remove(key, 'remove'));
         return { type: 'remove', existed: before !== undefined };
       case 'increment': {
@@ -104,7 +106,7 @@ class Draft {
       const isLonger = limit.prefix.length > (refused?.subject.length ?? 0);
       if (isLonger) refused = this.store.limits.refusalOfGrowth(limit, added) ?? refused;
     }
-    if (refused === null) for (const write of this.#writes) write();
+    if (refused === null) this.store.commit(this.#outcomes, this.#writes);
     return refused;
   }
 
@@ -125,6 +127,7 @@ class Draft {
       version: (before?.version ?? 0) + 1,
       ...this.#timeLeft(lifetime ?? before ?? {}),
     });
+    this.#outcomes.set(key, lifetime ?? this.#outcomes.get(key) ?? {});
     this.#writes.push(() => void store.set(key, value, lifetime, index));
     return null;
   }

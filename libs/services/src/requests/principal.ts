@@ -77,6 +77,11 @@ export function checkRead(caller: Principal | undefined, name: string): void {
   if (caller?.scope) check(caller.scope, 'read', name);
 }
 
+/** @param name of a key, or a prefix. @throws HttpError 403 */
+export function checkWrite(caller: Principal | undefined, name: string): void {
+  if (caller?.scope) check(caller.scope, 'write', name);
+}
+
 /** Checks all parts of a command, even the parts that will not run. @throws HttpError 403 */
 export function checkCommand(caller: Principal | undefined, command: KvCommand): void {
   if (!caller?.scope) return;

@@ -108,6 +108,7 @@ const handlers: { readonly [Name in keyof Routes]?: Handler<Routes[Name]> } = {
   touchNamedKey: ({ kv }, { context, query }) => kv.touch(context, query.key, query),
   getUsage: ({ usage }, { context, query }) => usage.usage(context, query),
   listFolders: ({ usage }, { context, query }) => usage.folder(context, query),
+  getHistory: ({ history }, { context, query }) => history.page(context, query),
   listLimits: ({ limits }, { context, query }) => limits.list(context, query),
   setLimit: ({ limits }, { context, query }) => limits.set(context, query),
   removeLimit: ({ limits }, { context, query }) => limits.remove(context, query),

@@ -59,6 +59,12 @@ export function limitIn(text: string): number {
   throw new InvalidArgumentError('Give a number of at least 1.');
 }
 
+export function entryIn(text: string): number {
+  const index = Number(/^\d+$/.exec(text.trim())?.[0]);
+  if (Number.isSafeInteger(index) && index > 0) return index;
+  throw new InvalidArgumentError('Give the index of a log entry, as `quorate history` prints it.');
+}
+
 export function keepIn(text: string): number {
   const number = wholeNumberIn(text);
   if (number >= 1) return number;

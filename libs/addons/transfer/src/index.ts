@@ -2,6 +2,7 @@
 
 export { BadLine } from './bad-line.js';
 export { exportLine, exportLines } from './export-keys.js';
+export { groupsOf } from './groups.js';
 export { type CheckedImport, checkImport, maxImportBytes, writeImport } from './import-keys.js';
 export { itemsIn } from './items.js';
 export { type KeyPreview, previewImport } from './preview-import.js';

@@ -16,7 +16,7 @@ export async function* previewImport(
   client: Client,
   { text }: CheckedImport,
 ): AsyncGenerator<KeyPreview, void> {
-  for (const group of groupsOf(lastItemsIn(text))) {
+  for (const group of groupsOf(lastItemsIn(text), ({ value }) => value.length)) {
     yield* await Promise.all(
       group.map(async (item) => compare(item, await client.getEntry(item.key))),
     );

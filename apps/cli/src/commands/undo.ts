@@ -1,0 +1,163 @@
+import { writeFile } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import type { HistoryItem } from '@quorate/client';
+import { shellWord } from '@quorate/contract';
+import { exportLine, printable } from '@quorate/transfer';
+import { type Context, jsonFor, show, showChange } from '../context.js';
+import { CommandError, exitCodes, messageOf } from '../errors.js';
+import { keyCount } from '../output.js';
+import { stopSignals } from '../stop-signals.js';
+import { type Applied, applyUndo } from '../undo/apply.js';
+import { type Plan, planUndo, type Skipped, type Step } from '../undo/plan.js';
+import { historyPages, noChangeOf, valueStart } from './history.js';
+import { rejectEmptyPrefix, rejectWildcard } from './literal-prefix.js';
+
+export interface UndoOptions {
+  readonly prefix?: true;
+  readonly from: number;
+  readonly to?: number;
+  readonly dryRun?: true;
+}
+
+const reasons: Record<Skipped['reason'], string> = {
+  'changed-later': 'it has changed after the range',
+  'not-kept': 'its former value had a TTL or lease, and was not kept',
+  touched: 'its TTL or lease is not from its last change',
+};
+
+/**
+ * Gives each key that has changed in a range of entries its former value.
+ * @param args the whole command line, which a preview completes
+ */
+export async function undo(
+  context: Context,
+  key: string,
+  options: UndoOptions,
+  args: readonly string[],
+): Promise<void> {
+  checkRange(key, options);
+  context.progress('reading the history');
+  const changes = await changesSince(context, key, options);
+  const { from, to = changes[0]?.index ?? from } = options;
+  if (changes.every(({ index }) => index > to)) {
+    if (options.prefix) rejectWildcard(key);
+    const range = options.to === undefined ? `since ${from}` : `${from} to ${to}`;
+    const message = `The entries ${range} have nothing to undo. ${noChangeOf(key, options.prefix)}`;
+    throw new CommandError(exitCodes.notFound, message);
+  }
+  const plan = await planUndo(context.client, changes, to);
+  if (!options.dryRun)
+    return write(context, plan, `quorate-undo-${from}-${to}-${Date.now()}.jsonl`);
+  const completion = options.to === undefined ? ['--to', String(to)] : [];
+  const words = args.toSpliced(args.indexOf('--dry-run'), 1, ...completion);
+  const command = ['quorate', ...words.map(shellWord)].join(' ');
+  const { counts, text } = summaryOf(plan, plan.steps, ['to restore', 'to remove']);
+  await printKeys(context, plan.steps, plan.skipped);
+  await show(
+    context,
+    { ...counts, from, to, command },
+    `${text} Nothing was written. To undo, run:\n${command}`,
+  );
+}
+
+function checkRange(key: string, { prefix, from, to, dryRun }: UndoOptions): void {
+  if (prefix) rejectEmptyPrefix(key);
+  if (to === undefined && !dryRun) {
+    const message =
+      'The option --to is missing. Nothing was changed. Add --dry-run, which previews all changes since --from, and prints the complete command.';
+    throw new CommandError(exitCodes.usage, message);
+  }
+  if (to === undefined || to >= from) return;
+  const message = `--from ${from} is after --to ${to}. Nothing was changed. --from is the oldest entry to undo.`;
+  throw new CommandError(exitCodes.usage, message);
+}
+
+/** All changes from `from` up to a linearizable read. The undo's own writes would push them out. */
+async function changesSince(context: Context, key: string, { prefix, from, to }: UndoOptions) {
+  const changes: HistoryItem[] = [];
+  for await (const page of historyPages(context, key, prefix, { from })) {
+    const { items, completeFrom, appliedIndex, nodeId } = page;
+    if (completeFrom > from) {
+      const message = `The history of ${nodeId} begins at entry ${completeFrom}, so it cannot undo entry ${from}. Nothing was changed. Each member has its own history, so try the others with --url. Otherwise restore the keys from a backup: quorate export PREFIX --from BACKUP.`;
+      throw new CommandError(exitCodes.failed, message);
+    }
+    if ((to ?? from) > appliedIndex) {
+      const message = `There is no entry ${to ?? from}: the log ends at ${appliedIndex}. Nothing was changed. \`quorate history\` prints the index of each change.`;
+      throw new CommandError(exitCodes.usage, message);
+    }
+    changes.push(...items);
+  }
+  return changes;
+}
+
+async function write(context: Context, plan: Plan, file: string): Promise<void> {
+  const stop = new AbortController();
+  const abort = () => stop.abort();
+  const progress = (done: number) =>
+    context.progress(`undone ${done} of ${keyCount(plan.steps.length)}`);
+  for (const signal of stopSignals) process.on(signal, abort);
+  const applied = await applyUndo(context.client, plan.steps, stop.signal, progress);
+  const why = stop.signal.aborted
+    ? 'It was interrupted.'
+    : `The last error: ${messageOf(applied.cause)}`;
+  const advice = await saveRest(context, applied, file).finally(() => {
+    for (const signal of stopSignals) process.off(signal, abort);
+  });
+  for (const { key } of applied.overtaken) plan.skipped.push({ key, reason: 'changed-later' });
+  const { counts, text } = summaryOf(plan, applied.done, ['restored', 'removed']);
+  const unfinished = applied.unfinished.length;
+  // An output that fails must not hide what has happened to the keys.
+  await printKeys(context, applied.unfinished, plan.skipped).catch(() => undefined);
+  await showChange(context, { ...counts, unfinished }, text).catch((error: unknown) => {
+    if (unfinished === 0) throw error;
+  });
+  if (unfinished > 0) {
+    const message = `The undo has not finished for ${keyCount(unfinished)}, which the output marks with restore or remove. Run it again while the history reaches its range.${advice}\n${why}`;
+    throw new CommandError(exitCodes.unknownOutcome, message, { cause: applied.cause });
+  }
+  if (plan.skipped.length + plan.addOnKeys > 0)
+    throw new CommandError(exitCodes.conditionFailed, '');
+}
+
+/** Saves the values that were not written, which the history may no longer have. Returns advice. */
+async function saveRest(context: Context, { unfinished }: Applied, file: string): Promise<string> {
+  const lines = unfinished.flatMap(({ former }) => (former ? [exportLine(former)] : [])).join('');
+  if (lines === '') return '';
+  try {
+    await writeFile(file, lines, { flag: 'wx', mode: 0o600, flush: true });
+    return ` Their former values are saved as an export. To preview it, run: quorate import ${shellWord(resolve(file))} --dry-run`;
+  } catch (error) {
+    context.printError(lines);
+    return ` Their former values could not be saved (${messageOf(error)}), so they are printed above, as an export.`;
+  }
+}
+
+async function printKeys(context: Context, steps: readonly Step[], skipped: readonly Skipped[]) {
+  const stepLine = ({ key, former }: Step) => {
+    const status = former ? 'restore' : 'remove';
+    if (context.json)
+      return jsonFor({ key, status, value: former?.value, encoding: former?.encoding });
+    return [status, printable(key), ...(former ? [valueStart(former)] : [])].join('\t');
+  };
+  const skippedLine = ({ key, reason }: Skipped) =>
+    context.json
+      ? jsonFor({ key, status: 'skipped', reason })
+      : `skipped\t${printable(key)}\t${reasons[reason]}`;
+  const lines = [...steps.map(stepLine), ...skipped.map(skippedLine)];
+  if (lines.length > 0) await context.print(`${lines.join('\n')}\n`);
+}
+
+function summaryOf(plan: Plan, steps: readonly Step[], [toRestore, toRemove]: [string, string]) {
+  const { unchanged, addOnKeys, skipped } = plan;
+  const restored = steps.filter(({ former }) => former !== null).length;
+  const removed = steps.length - restored;
+  const parts = [
+    `${restored} ${toRestore}`,
+    `${removed} ${toRemove}`,
+    `${unchanged} already as before`,
+    `${skipped.length} skipped`,
+  ];
+  if (addOnKeys > 0) parts.push(`and ${keyCount(addOnKeys)} of queues and topics skipped`);
+  const counts = { restored, removed, unchanged, skipped: skipped.length, addOnKeys };
+  return { counts, text: `${parts.join(', ')}.` };
+}

@@ -482,6 +482,8 @@ const checks: Record<string, () => Promise<void>> = {
 /** The commands whose values another test checks: its file, and a part of its name. */
 const checkedElsewhere: Record<string, readonly [file: string, test: string]> = {
   compare: ['apps/cli/test/compare.slow.test.ts', '`compare` names the replica that differs'],
+  history: ['apps/cli/test/undo.slow.test.ts', "the manual's commands find and undo"],
+  undo: ['apps/cli/test/undo.slow.test.ts', "the manual's commands find and undo"],
   start: ['apps/supervisor/src/cli/ready-text.test.ts', 'names the leader, and the URL of each'],
   export: ['apps/cli/test/recorded-files.slow.test.ts', 'reads an export of 0.1c'],
   verify: ['apps/cli/test/backup.slow.test.ts', '`verify` prints the index and the number of keys'],

@@ -69,7 +69,10 @@ export function isRestored(present: Entry | null, former: Entry | null): boolean
   return value === former.value && encoding === former.encoding && ttlMs === undefined;
 }
 
-/** The later work that a write would overwrite. A touch is no change, so only the key shows it. */
+/**
+ * The later work that a write would overwrite. A touch is not in the history, so it shows only as
+ * another lease, or as more time left than the key's last change gave it.
+ */
 function obstacleOf(present: Entry | null, last: HistoryItem, to: number) {
   if (last.index > to || (present?.index ?? null) !== indexOf(last)) return 'changed-later';
   if (present?.ttlMs === undefined) return null;

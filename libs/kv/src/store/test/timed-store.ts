@@ -101,12 +101,18 @@ export class TimedStore {
   /** Another store that has loaded a snapshot of this one. */
   restored(): TimedStore {
     const copy = new TimedStore();
-    copy.index = this.index;
-    const restoration = copy.#replica.snapshots(copy.machine).restore();
-    for (const chunk of this.#replica.snapshots(this.machine).snapshot()) restoration.write(chunk);
-    restoration.finish();
-    copy.#configuration = this.#configuration;
-    copy.#replica.restored(this.#configuration);
+    copy.restore(this);
     return copy;
+  }
+
+  /** Installs a snapshot of another store. */
+  restore(source: TimedStore): void {
+    this.index = source.index;
+    const restoration = this.#replica.snapshots(this.machine).restore();
+    const chunks = source.#replica.snapshots(source.machine).snapshot();
+    for (const chunk of chunks) restoration.write(chunk);
+    restoration.finish();
+    this.#configuration = source.#configuration;
+    this.#replica.restored(this.#configuration);
   }
 }

@@ -36,7 +36,7 @@ async function valuesUnder(prefix: string, client = db) {
 /** Overwrites keys that had the value `old`, and returns the arguments that undo it. */
 async function spoil(prefix: string, count: number, client = db): Promise<string[]> {
   const setAll = (value: string) =>
-    Promise.all(Array.from({ length: count }, (_, i) => client.set(prefix + i, value)));
+    Promise.all(Array.from({ length: count }, (_, i) => client.set(`${prefix}${i}`, value)));
   await setAll('old');
   const indexes = (await setAll('bad')).map(({ index }) => index);
   const [from, to] = [Math.min(...indexes), Math.max(...indexes)];

@@ -2,14 +2,15 @@ import { writeFile } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import type { HistoryItem } from '@quorate/client';
 import { shellWord } from '@quorate/contract';
-import { exportLine, printable } from '@quorate/transfer';
-import { type Context, jsonFor, show, showChange } from '../context.js';
+import { exportLine } from '@quorate/transfer';
+import { type Context, show, showChange } from '../context.js';
 import { CommandError, exitCodes, messageOf } from '../errors.js';
 import { keyCount } from '../output.js';
 import { stopSignals } from '../stop-signals.js';
 import { type Applied, applyUndo } from '../undo/apply.js';
-import { type Plan, planUndo, type Skipped, type Step } from '../undo/plan.js';
-import { historyPages, noChangeOf, valueStart } from './history.js';
+import { type Plan, planUndo } from '../undo/plan.js';
+import { printKeys, summaryOf } from '../undo/report.js';
+import { historyPages, noChangeOf } from './history.js';
 import { rejectEmptyPrefix, rejectWildcard } from './literal-prefix.js';
 
 export interface UndoOptions {
@@ -18,12 +19,6 @@ export interface UndoOptions {
   readonly to?: number;
   readonly dryRun?: true;
 }
-
-const reasons: Record<Skipped['reason'], string> = {
-  'changed-later': 'it has changed after the range',
-  'not-kept': 'its former value had a TTL or lease, and was not kept',
-  touched: 'its TTL or lease is not from its last change',
-};
 
 /**
  * Gives each key that has changed in a range of entries its former value.
@@ -46,18 +41,15 @@ export async function undo(
     throw new CommandError(exitCodes.notFound, message);
   }
   const plan = await planUndo(context.client, changes, to);
-  if (!options.dryRun)
-    return write(context, plan, `quorate-undo-${from}-${to}-${Date.now()}.jsonl`);
+  const file = `quorate-undo-${from}-${to}-${Date.now()}.jsonl`;
+  if (!options.dryRun) return write(context, plan, file);
   const completion = options.to === undefined ? ['--to', String(to)] : [];
   const words = args.toSpliced(args.indexOf('--dry-run'), 1, ...completion);
   const command = ['quorate', ...words.map(shellWord)].join(' ');
-  const { counts, text } = summaryOf(plan, plan.steps, ['to restore', 'to remove']);
+  const { counts, text } = summaryOf(plan, plan.steps, true);
+  const advice = `Nothing was written. To undo, run:\n${command}`;
   await printKeys(context, plan.steps, plan.skipped);
-  await show(
-    context,
-    { ...counts, from, to, command },
-    `${text} Nothing was written. To undo, run:\n${command}`,
-  );
+  await show(context, { ...counts, from, to, command }, `${text} ${advice}`);
 }
 
 function checkRange(key: string, { prefix, from, to, dryRun }: UndoOptions): void {
@@ -104,7 +96,7 @@ async function write(context: Context, plan: Plan, file: string): Promise<void> 
     for (const signal of stopSignals) process.off(signal, abort);
   });
   for (const { key } of applied.overtaken) plan.skipped.push({ key, reason: 'changed-later' });
-  const { counts, text } = summaryOf(plan, applied.done, ['restored', 'removed']);
+  const { counts, text } = summaryOf(plan, applied.done, false);
   const unfinished = applied.unfinished.length;
   // An output that fails must not hide what has happened to the keys.
   await printKeys(context, applied.unfinished, plan.skipped).catch(() => undefined);
@@ -115,8 +107,7 @@ async function write(context: Context, plan: Plan, file: string): Promise<void> 
     const message = `The undo has not finished for ${keyCount(unfinished)}, which the output marks with restore or remove. Run it again while the history reaches its range.${advice}\n${why}`;
     throw new CommandError(exitCodes.unknownOutcome, message, { cause: applied.cause });
   }
-  if (plan.skipped.length + plan.addOnKeys > 0)
-    throw new CommandError(exitCodes.conditionFailed, '');
+  if (counts.skipped + counts.addOnKeys > 0) throw new CommandError(exitCodes.conditionFailed, '');
 }
 
 /** Saves the values that were not written, which the history may no longer have. Returns advice. */
@@ -130,34 +121,4 @@ async function saveRest(context: Context, { unfinished }: Applied, file: string)
     context.printError(lines);
     return ` Their former values could not be saved (${messageOf(error)}), so they are printed above, as an export.`;
   }
-}
-
-async function printKeys(context: Context, steps: readonly Step[], skipped: readonly Skipped[]) {
-  const stepLine = ({ key, former }: Step) => {
-    const status = former ? 'restore' : 'remove';
-    if (context.json)
-      return jsonFor({ key, status, value: former?.value, encoding: former?.encoding });
-    return [status, printable(key), ...(former ? [valueStart(former)] : [])].join('\t');
-  };
-  const skippedLine = ({ key, reason }: Skipped) =>
-    context.json
-      ? jsonFor({ key, status: 'skipped', reason })
-      : `skipped\t${printable(key)}\t${reasons[reason]}`;
-  const lines = [...steps.map(stepLine), ...skipped.map(skippedLine)];
-  if (lines.length > 0) await context.print(`${lines.join('\n')}\n`);
-}
-
-function summaryOf(plan: Plan, steps: readonly Step[], [toRestore, toRemove]: [string, string]) {
-  const { unchanged, addOnKeys, skipped } = plan;
-  const restored = steps.filter(({ former }) => former !== null).length;
-  const removed = steps.length - restored;
-  const parts = [
-    `${restored} ${toRestore}`,
-    `${removed} ${toRemove}`,
-    `${unchanged} already as before`,
-    `${skipped.length} skipped`,
-  ];
-  if (addOnKeys > 0) parts.push(`and ${keyCount(addOnKeys)} of queues and topics skipped`);
-  const counts = { restored, removed, unchanged, skipped: skipped.length, addOnKeys };
-  return { counts, text: `${parts.join(', ')}.` };
 }

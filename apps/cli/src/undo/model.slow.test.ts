@@ -4,7 +4,7 @@ import { bytesOf, findChanges, type KvCommand, type Operation, toJson } from '@q
 import type { PastChange, StoredValue, TimedValue } from '@quorate/kv';
 import { TimedStore } from '@quorate/kv/test/timed-store';
 import { runs, seededRandom } from '@quorate/test-kit/properties';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { applyUndo } from './apply.js';
 import { planUndo } from './plan.js';
 
@@ -58,11 +58,10 @@ class Run {
   }
 
   step(): void {
-    const choice = below(100);
+    const [choice, prefix] = [below(100), oneOf(['a/', 'b/'])];
     if (choice < 55) this.#write();
     else if (choice < 75) this.#transact();
-    else if (choice < 78)
-      this.#command({ type: 'remove-prefix', prefix: oneOf(['a/', 'b/']), limit: 4 });
+    else if (choice < 78) this.#command({ type: 'remove-prefix', prefix, limit: 4 });
     else if (choice < 83) this.#leases.push(this.entry((store) => store.lease(3000)));
     else if (choice < 86) this.#command({ type: 'revoke-lease', lease: this.#lease() });
     else if (choice < 95) this.entry((store) => store.tick(600), [], 'expire');
@@ -209,7 +208,7 @@ async function checkUndo(run: Run): Promise<string[]> {
     .history({ prefix: 'a/' }, from)
     .map((change) => ({ ...change, former: entryOf(change.key, change.former) }));
   const plan = await planUndo(run.client, changes, to);
-  const applied = await applyUndo(run.client, plan.steps, new AbortController().signal, () => {});
+  const applied = await applyUndo(run.client, plan.steps, new AbortController().signal, vi.fn());
   const fates = new Map<string, string>([
     ...plan.skipped.map(({ key, reason }) => [key, reason] as const),
     ...applied.done.map(({ key }) => [key, 'done'] as const),

@@ -101,7 +101,7 @@ export class ChangeBlock {
       index: buffer.readUIntLE(at, 6),
       position: buffer.readUInt32LE(at + 6),
       time: buffer.readUIntLE(at + 10, 6) || null,
-      type: types[buffer.readUInt8(at + 22)] as ChangeHead['type'],
+      type: types[buffer.readUInt8(at + 22) as 0 | 1 | 2 | 3],
       key: readKey(buffer, record),
       former: origin.version === 0 ? null : { value: toStored(bytes), ...origin },
       ttlMs: buffer[at + 23] === WITH_TTL ? given : undefined,

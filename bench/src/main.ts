@@ -15,6 +15,7 @@ import { failover } from './parts/failover.js';
 import { fanout } from './parts/fanout.js';
 import { first } from './parts/first.js';
 import { fleet } from './parts/fleet.js';
+import { history } from './parts/history.js';
 import { http } from './parts/http.js';
 import { idle } from './parts/idle.js';
 import { large } from './parts/large.js';
@@ -57,6 +58,7 @@ const parts: Record<string, Part> = {
   streams,
   ttl,
   limits,
+  history,
   restart,
   million,
   large,

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { Row } from '../part.js';
 import { distantRows, failoverRow } from './failover.js';
 import { fleetRows } from './fleet.js';
+import { historyRows } from './history.js';
 import { type HttpFigure, httpRows, type Setup } from './http.js';
 import { limitRows } from './limits.js';
 import { lockRows } from './locks.js';
@@ -117,6 +118,12 @@ test('limits may cost 5 % of the rate without limits in the same round', () => {
   const unlimited = [1000, 4000, 2000];
   const at = (limited: number[]) => passed(limitRows({ unlimited, limited }));
   expect([at([950, 3800, 100]), at([949, 3796, 2000])]).toEqual([[true], [false]]);
+});
+
+test('an undo may take twice as long as its import, and a search may block for 20 ms', () => {
+  const at = (undo: number, pause: number) =>
+    passed(historyRows({ imports: [100], undos: [undo], searches: [1], pauses: [pause] }));
+  expect([...at(200, 20), ...at(201, 21)]).toEqual([true, true, false, false]);
 });
 
 test("a fleet may use three times etcd's CPU, and may lose no lease", () => {

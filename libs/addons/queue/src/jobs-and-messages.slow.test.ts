@@ -87,15 +87,18 @@ async function checkJobs(db: Client) {
   }
   const done = await read('done/');
   const added = [...idsOf('acknowledged', 'producer'), ...(await read('added/')).keys()];
+  const sold = [...(await read('sold/')).values()].map(Number).toSorted((a, b) => a - b);
   const hasEnded = (id: string) => done.has(id) || failed.has(id);
   expectNone({
     'lost jobs': [...added, ...harmfulJobs].filter((id) => !hasEnded(id)),
     'refused jobs that ran': idsOf('not-applied', 'producer').filter(hasEnded),
     'doubled writes': [...done].filter(([, count]) => count !== '1'),
+    'numbers that were sold twice or skipped': sold.filter((number, i) => number !== i + 1),
     'writes of failed jobs': [...failed].filter((id) => done.has(id)),
     'early starts': reported('started').filter(({ isEarly }) => isEarly),
     'keys left over': [...(await read(root)).keys()].filter((key) => key !== 'bell'),
   });
+  expect.soft(sold.length, 'the jobs whose conditions were true').toBeGreaterThan(0);
   expect.soft(failed.has('kills/0'), 'the job that kills its worker has failed').toBe(true);
 }
 
@@ -213,6 +216,7 @@ test(`no job or message is lost, doubled or out of order while processes and nod
     'messages of subscribers': reported('message').length,
     'repeated jobs': reported('returned').filter(({ attempt }) => attempt > 1).length,
     'paused workers that came back with a lost job': reported('refused').length,
+    'false conditions': reported('condition-failed').length,
     'unknown outcomes': reported('unknown').length,
     'missed events': reported('missed').length,
   };

@@ -21,6 +21,23 @@ it('calls a method with @QueueWorker on its provider, and applies the writes tha
   await eventually(async () => expect(await db.get('app/ann')).toBe('shop'));
 });
 
+it('applies the writes of a @QueueWorker only if its conditions hold', async () => {
+  const errors: unknown[] = [];
+  @Injectable()
+  class Seller {
+    @QueueWorker('sales', { attempts: 1, onError: (error) => errors.push(error) })
+    sell({ data }: Job<string>) {
+      const writes = [{ type: 'set', key: 'seat', value: data }];
+      return { if: [{ key: 'seat', exists: false }], writes };
+    }
+  }
+  const { app } = await start({ imports: [RaftModule.forTest()], providers: [Seller] });
+  const db = app.get(Client);
+  for (const name of ['ann', 'bob']) await queue(db, 'sales').add(name);
+  await eventually(() => expect(errors).toMatchObject([{ code: 'condition-failed' }]));
+  expect(await db.get('seat')).toBe('ann');
+});
+
 it('gives a job back with all its attempts before the client closes', async () => {
   const keys: string[] = [];
   @Injectable()

@@ -40,7 +40,7 @@ const operationsToAdd = (id, kind, delayMs) => [
 ];
 
 function add(id, n) {
-  const kind = n % 101 === 0 ? 'throws' : ['plain', 'adds a job'][n % 2];
+  const kind = n % 101 === 0 ? 'throws' : ['plain', 'adds a job', 'plain', 'sells'][n % 4];
   const delayMs = n % 5 === 0 ? n % 3000 : 0;
   if (n % 3 === 0) return db.txn({ then: operationsToAdd(id, kind, delayMs) });
   return jobs.add(dataOf(id, kind, delayMs), { delayMs, id: n % 3 === 1 ? id : undefined });
@@ -59,12 +59,33 @@ db.txn = async (transaction, options) => {
   return result;
 };
 
+/** Takes the next number of a counter that other jobs change too. Only the condition makes it unique. */
+async function sell(id, attempt) {
+  const last = await db.getEntry('last-sold');
+  await pause(Math.random() * 200);
+  report('returned', { id, attempt });
+  const value = String(Number(last?.value ?? 0) + 1);
+  return {
+    if: [{ key: 'last-sold', index: last?.index ?? null }],
+    writes: [
+      { type: 'set', key: 'last-sold', value },
+      { type: 'set', key: `sold/${id}`, value },
+      { type: 'increment', key: `done/${id}` },
+    ],
+  };
+}
+
+function onError(error, job) {
+  if (error.code === 'condition-failed') report('condition-failed', job);
+}
+
 /** Ignores the signal of the job. */
 async function handle({ data: { id, kind, dueAt }, attempt }) {
   report('started', { id, attempt, isEarly: Date.now() < dueAt });
   if (kind === 'kills') process.kill(process.pid, 'SIGKILL');
   if (kind === 'pauses') pausingKey = attempt === 1 ? `done/${id}` : null;
   await pause(Math.random() * 400);
+  if (kind === 'sells') return sell(id, attempt);
   if (kind === 'throws') throw new Error('This job always fails.');
   report('returned', { id, attempt });
   const next = kind === 'adds a job' ? operationsToAdd(`${id}/next`, 'plain', 0) : [];
@@ -74,7 +95,7 @@ async function handle({ data: { id, kind, dueAt }, attempt }) {
 const roles = {
   producer: () => keepCalling(add),
   worker() {
-    const options = { concurrency: 16, retryMs: 50, drainMs: 50, onError: () => undefined };
+    const options = { concurrency: 16, retryMs: 50, drainMs: 50, onError };
     return jobs.work(handle, { ...options, ttlMs, attempts, signal });
   },
   publisher: () => keepCalling((id) => topic(db, 'news', { keepMs }).publish(id)),

@@ -1,4 +1,4 @@
-import { type Operation, QuorateError } from '@quorate/client';
+import { type Condition, type Operation, QuorateError } from '@quorate/client';
 import { hasCode, kindOf } from '@quorate/client/internals';
 import type { WorkerContext } from './context.js';
 import { TransactionBatcher } from '../transaction-batcher.js';
@@ -10,7 +10,7 @@ import {
   ticketAfter,
 } from '../layout.js';
 import { maxRetryMs } from '../options.js';
-import { textOf, writesOf } from './results.js';
+import { changesOf, textOf } from './results.js';
 
 /** How a job with attempts left runs again. A job that may kill its worker runs alone. */
 type Retry = 'with others' | 'alone' | 'never';
@@ -21,21 +21,26 @@ type Retry = 'with others' | 'alone' | 'never';
  */
 export class JobTransitions {
   readonly #batcher: TransactionBatcher;
+  /** Resolves when the jobs without conditions whose handlers have returned so far have ended. */
+  #earlierEnds = Promise.resolve();
 
   constructor(private readonly context: WorkerContext) {
     this.#batcher = new TransactionBatcher(context.db, context.callOptions);
   }
 
   /**
-   * Applies the writes in a handler's result, and removes the job. If a node or a proxy rejects the
-   * writes, the attempt fails instead. Malformed writes fail the job permanently, because a retry
-   * would repeat the handler's work and return them again.
+   * Applies the writes in a handler's result, and removes the job. If a condition is false, or a
+   * node or a proxy rejects the writes, the attempt fails instead. A malformed result fails the job
+   * permanently, because a retry would repeat the handler's work and return it again.
    */
   async finish(running: RunningTicket, result: unknown): Promise<void> {
     const { layout } = this.context;
     const key = layout.key('jobs', running.id);
     try {
-      await this.#end(running, [...writesOf(result, layout.name), { type: 'remove', key }]);
+      const { conditions, writes } = changesOf(result, layout.name);
+      const operations = [...writes, { type: 'remove', key } as const];
+      if (conditions.length > 0) await this.#endIf(conditions, running, operations);
+      else await this.#track(this.#end(running, operations));
     } catch (error) {
       if (kindOf(error) === 'ended') throw error;
       const isMalformed = hasCode(error, 'invalid-argument') || hasCode(error, 'bad-request');
@@ -132,16 +137,55 @@ export class JobTransitions {
     operations: readonly Operation[],
     notification?: Operation,
   ): Promise<boolean> {
-    const { layout } = this.context;
-    const [job, key] = [layout.key('jobs', running.id), layout.keyOf(running)];
-    const then = [...operations, { type: 'remove', key } as const];
     const transaction = {
-      job,
-      if: [{ key, index: running.index }],
-      then,
+      ...this.#transactionOf(running, operations),
+      job: this.context.layout.key('jobs', running.id),
       notification,
       isRepeatable: true,
     };
     return this.context.retry(() => this.#batcher.run(transaction));
+  }
+
+  #track(ending: Promise<boolean>): Promise<boolean> {
+    this.#earlierEnds = Promise.allSettled([this.#earlierEnds, ending]).then(() => undefined);
+    return ending;
+  }
+
+  /**
+   * Ends an attempt on a handler's conditions. It joins no batch, because a batch tests all
+   * conditions before its first write, and a false one would make each of its jobs go alone. It
+   * waits for the earlier batches instead, so that the conditions see their writes.
+   * @throws QuorateError `condition-failed`
+   */
+  async #endIf(
+    conditions: readonly Condition[],
+    running: RunningTicket,
+    operations: readonly Operation[],
+  ): Promise<void> {
+    const { context } = this;
+    const { db, layout, callOptions } = context;
+    const transaction = this.#transactionOf(running, operations, conditions);
+    await this.#earlierEnds;
+    const { succeeded } = await context.retry(() => db.txn(transaction, callOptions));
+    if (succeeded) return;
+    // The ticket is gone if another worker has taken the job, or if this was a retry of an applied
+    // transaction. It never returns with its index, so if it is there, another condition was false.
+    const ticket = await context.retry(() => db.getEntry(layout.keyOf(running), callOptions));
+    if (ticket?.index !== running.index) return;
+    const message = `A condition that the handler has returned is false. Nothing was written. Let the handler read the keys again in each attempt.`;
+    throw new QuorateError('condition-failed', message);
+  }
+
+  /** The ticket comes last in both lists, so that an error names the positions that the handler gave. */
+  #transactionOf(
+    running: RunningTicket,
+    operations: readonly Operation[],
+    conditions: readonly Condition[] = [],
+  ) {
+    const key = this.context.layout.keyOf(running);
+    return {
+      if: [...conditions, { key, index: running.index }],
+      then: [...operations, { type: 'remove', key } as const],
+    };
   }
 }

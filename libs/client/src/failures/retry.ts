@@ -13,6 +13,8 @@ export interface Backoff {
 export interface RetryOptions extends Backoff, PauseOptions {
   /** For all calls together. Default Infinity. */
   readonly timeoutMs?: number;
+  /** Replaces `firstMs` and `maxMs` with values that follow from the duration of the failed call. */
+  readonly backoffAfter?: (callMs: number) => Backoff;
   /** Runs once for each failure. Default `isOutage`. */
   readonly mayRepeat?: (error: unknown) => boolean;
   /** Gets each failure after which `retry` waits for another call. */
@@ -53,7 +55,9 @@ export function retry<T>(
         // The last call may have had too little time for an answer.
         cause = hasCode(error, 'timeout') ? (cause ?? error) : error;
       }
-      const pauseMs = Math.max(startedAt + backoffMs(failures, options) - performance.now(), 0);
+      const callMs = performance.now() - startedAt;
+      const backoff = options.backoffAfter?.(callMs) ?? options;
+      const pauseMs = Math.max(backoffMs(failures, backoff) - callMs, 0);
       if (pauseMs >= deadline.leftMs) throw isInDoubt ? inDoubt(cause) : cause;
       if (signal?.aborted !== true) onRetry?.(cause);
       await pause(pauseMs, options);

@@ -140,3 +140,29 @@ describe('an update that is not awaited', () => {
     expect(await after(100, calls)).toEqual([2, undefined]);
   });
 });
+
+describe('an update that keeps meeting conflicts', () => {
+  /** Returns the pauses between its first 20 attempts. */
+  async function pausesOf(attemptMs: number): Promise<number[]> {
+    const cluster = new FakeCluster();
+    const conflict = { results: [{ status: 412, error: errorBody('condition-failed') }] };
+    const starts: number[] = [];
+    cluster.intercept = ({ route }) => {
+      if (route !== 'POST /batch' || starts.push(performance.now()) > 20) return undefined;
+      return later(attemptMs, Response.json(conflict));
+    };
+    const update = cluster.connect().update('1', () => 2);
+    expect(await after(14_000, update)).toBe(2);
+    return starts.slice(1).map((start, i) => start - starts[i]! - attemptMs);
+  }
+
+  it('holds up later calls for pauses of at most 25 ms on a local network', async () => {
+    expect(Math.max(...(await pausesOf(2)))).toBeLessThanOrEqual(25);
+  });
+
+  it('pauses about as long as an attempt takes on a slow network', async () => {
+    const pauses = (await pausesOf(120)).slice(5);
+    expect(Math.min(...pauses)).toBeGreaterThanOrEqual(55);
+    expect(Math.max(...pauses)).toBeLessThanOrEqual(185);
+  });
+});

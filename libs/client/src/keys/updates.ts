@@ -1,5 +1,5 @@
 import { hasCode, must, QuorateError } from '../error.js';
-import { retry } from '../failures/retry.js';
+import { type Backoff, retry } from '../failures/retry.js';
 import type { UpdateOptions, ReadOptions, SetOptions } from '../options.js';
 import type { Place } from '../ordering/place.js';
 import { withoutOrder } from '../ordering/without-order.js';
@@ -57,7 +57,16 @@ export function readAndWrite<T>(
   };
   // An error of `change` ends the update, whatever its code.
   const mayRepeat = (error: unknown) => error !== undefined && error === last.conflict;
-  return retry(attempt, { ...deadline.terms(signal), mayRepeat });
+  return retry(attempt, { ...deadline.terms(signal), mayRepeat, backoffAfter });
+}
+
+/**
+ * Later calls on the key wait through the pause after a conflict, so it lasts at most about as long
+ * as the attempt did. A fixed limit would leave no pause between distant processes, whose attempts
+ * would then keep colliding.
+ */
+function backoffAfter(attemptMs: number): Backoff {
+  return { maxMs: Math.min(Math.max(2 * attemptMs, 20), 1000) };
 }
 
 function isThenable(value: unknown): boolean {

@@ -26,7 +26,8 @@ export interface AcquiredLock extends HeldLock, AsyncDisposable {
    *
    * It first waits, at most for `timeoutMs`, for the writes that this client has begun since the
    * grant, on any key. Await the others yourself: an `update` whose function returns a promise, a
-   * `removePrefix` of more than 1000 keys, and the calls of a queue.
+   * `removePrefix` of more than 1000 keys, and the calls of a queue. A backlog of unrelated updates
+   * delays the release too, so give a busy key its own client from `connect`, or use `increment`.
    * @throws QuorateError `lock-lost` if the lock was or may have been lost before its release
    */
   readonly release: () => Promise<void>;

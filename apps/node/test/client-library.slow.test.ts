@@ -74,6 +74,9 @@ describe.each(kinds)('the client of %s', (_kind, open) => {
       expect(backwards).toEqual(keys.slice(2, 1005).toReversed());
     }
     expect(await listed({ reverse: true })).toEqual(keys.toReversed());
+    const prefixed = db.withPrefix('many/');
+    expect(await prefixed.count('', { after: '', reverse: true })).toBe(keys.length);
+    expect((await prefixed.list('', { after: '', reverse: true }).next()).done).toBe(false);
     expect(await db.count('many/', { after: keys[9] })).toBe(1000);
     expect(await db.count('many/', { after: keys[9], reverse: true })).toBe(9);
     expect((await db.list('many/').next()).value?.text()).toBe(keys[0]);

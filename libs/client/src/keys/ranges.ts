@@ -21,10 +21,11 @@ export interface ListedKey {
 }
 
 function rangeQuery(scope: Scope, prefix: string, options: CountOptions) {
-  const after = options.after ?? null;
+  // With a scope's prefix, an empty cursor would become a key, and hide a reversed list.
+  const after = options.after ?? '';
   return {
     prefix: scope.full(prefix, 'prefix'),
-    after: after === null ? undefined : scope.full(after, 'option after'),
+    after: after === '' ? undefined : scope.full(after, 'option after'),
     reverse: options.reverse === true || undefined,
     ...readQuery(options),
   };

@@ -50,6 +50,12 @@ test.prop([anyKeys, anyPrefix, fc.integer({ min: 1, max: 5 })])(
   },
 );
 
+it('an empty cursor selects the first page, with its folders', async () => {
+  const service = serviceOf(storeWith(['a/1', 'b']));
+  const { items } = await service.folder(ownContext, { ...options, after: '' });
+  expect(items).toMatchObject([{ prefix: 'a/' }, { key: 'b' }]);
+});
+
 it('the largest folders and keys come first, and `:` separates like `/`', async () => {
   const store = new TimedStore();
   const sizes = { 'a/1': 1, 'b:1': 100, 'b:c/2': 300, 'c/1': 200, plain: 250 };

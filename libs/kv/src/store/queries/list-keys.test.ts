@@ -33,6 +33,10 @@ it('a page starts after the key `after`, even if that was removed, and not befor
   expect(keysOf(keys, { prefix: 'b', after: 'a1' })).toEqual(['b1']);
 });
 
+it.each([false, true])('an empty `after` starts a list whose `reverse` is %s', (reverse) => {
+  expect(keysOf(['a', 'b'], { after: '', reverse })).toEqual(reverse ? ['b', 'a'] : ['a', 'b']);
+});
+
 it('a page ends before its values exceed the limit, but has at least one', () => {
   const keys = ['a', 'b', 'c'];
   expect(listKeys(storeWith(keys, '12345').keys, everything, 10)).toMatchObject({ more: true });
@@ -95,7 +99,7 @@ test.prop([wordOf(2), fc.option(wordOf(4)), fc.boolean()])(
   (prefix, after, reverse) => {
     const order = (a: string, b: string) => (reverse ? compareKeys(b, a) : compareKeys(a, b));
     const expected = [...large.keys.keys()]
-      .filter((key) => key.startsWith(prefix) && (after === null || order(key, after) > 0))
+      .filter((key) => key.startsWith(prefix) && (!after || order(key, after) > 0))
       .toSorted(order);
     const range = { prefix, after, reverse, limit: Infinity };
     expect(listKeys(large.keys, range).items.map(({ key }) => key)).toEqual(expected);

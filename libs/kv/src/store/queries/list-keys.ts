@@ -4,7 +4,7 @@ import type { KeysView, StoredEntry, StoredKey } from '../stored-keys.js';
 /** The range of keys that a request selects. */
 export interface Range {
   readonly prefix: string;
-  /** Only keys after this one; it does not have to exist. */
+  /** Only keys after this one; it does not have to exist. Null or empty means from the start. */
   readonly after: string | null;
   readonly limit: number;
   /** Descending order, in which the keys after `after` are the lower ones. */
@@ -81,7 +81,7 @@ function startOf({ prefix, after, reverse }: Range): string {
 /** All keys of the range are lower. null if the range has no upper bound. */
 function endOf({ prefix, after, reverse }: Range): string | null {
   const end = endOfPrefix(prefix);
-  if (!reverse || after === null) return end;
+  if (!reverse || !after) return end;
   return end === null || compareKeys(after, end) < 0 ? after : end;
 }
 

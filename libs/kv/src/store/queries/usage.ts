@@ -100,7 +100,7 @@ export interface FolderContent {
 /** One page of what is directly under a prefix: first the folders with their sizes, then the keys. */
 export async function listFolder(walk: Walk, range: Range): Promise<FolderContent> {
   const { prefix, limit } = range;
-  const after = range.after?.startsWith(prefix) === true ? range.after : null;
+  const after = range.after !== '' && range.after?.startsWith(prefix) ? range.after : null;
   const lastFolder = after === null ? null : folderOf(after, prefix);
   const isPastFolders = after !== null && lastFolder === null;
   let visitedKeys = 0;

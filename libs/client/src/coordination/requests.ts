@@ -6,7 +6,7 @@ import type { CallTerms, Effect } from '../routing/call.js';
 import type { KnownNode } from '../routing/known-node.js';
 import type { Nodes } from '../routing/nodes.js';
 import { callAlone, type Router } from '../routing/router.js';
-import { onAbort } from '../time/on-abort.js';
+import { anySignal, onAbort } from '../time/on-abort.js';
 import { now, type Instant } from './instant.js';
 
 /** Sends the requests of leases and locks. They need no session, because a second copy changes nothing. */
@@ -58,16 +58,13 @@ export class Requests {
   ): Promise<T> {
     const closed = this.#closed.signal;
     if (closed.aborted) throw closedError();
-    const control = new AbortController();
-    const abort = () => control.abort(given?.reason);
-    const stops = [onAbort(closed, abort), given && onAbort(given, abort)];
-    if (given?.aborted === true) abort();
+    const { signal, release } = anySignal([given, closed]);
     try {
-      return await task(control.signal);
+      return await task(signal);
     } catch (error) {
       throw hasCode(error, 'aborted') && this.isClosed ? closedError() : error;
     } finally {
-      for (const stop of stops) stop?.();
+      release();
     }
   }
 

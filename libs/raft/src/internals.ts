@@ -42,6 +42,7 @@ export { setElectionDeadline } from './node/election-deadline.js';
 export { type AsyncRestoration, isThenable } from './replica/async-methods.js';
 export { checkMachine } from './replica/check-machine.js';
 export { checkedChunks, comparedChunks } from './replica/checked-snapshots.js';
+export { isBytes } from './type-of.js';
 export { warnOnce } from './warn-once.js';
 export type { Applied } from './replica/sessions/applied.js';
 export type { NodeParts } from './node/node-parts.js';

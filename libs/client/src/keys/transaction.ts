@@ -5,7 +5,7 @@ import {
   TxnRequest,
   type Written,
 } from '@quorate/contract';
-import { isObject } from '../arguments/check-options.js';
+import { isBytes, isObject } from '../arguments/check-options.js';
 import { must, QuorateError } from '../error.js';
 import { awaitAdvice } from '../failures/advice.js';
 import { Entry } from './entry.js';
@@ -107,7 +107,7 @@ function encodePart(part: unknown): unknown {
     part.type !== 'touch' || (part.ttlMs ?? part.lease) !== undefined,
     'A touch needs ttlMs or lease. To make a key permanent, write it without them.',
   );
-  if (!(part.value instanceof Uint8Array)) return encoded;
+  if (!isBytes(part.value)) return encoded;
   checkValue(part.value);
   return { ...encoded, ...encodeValue(part.value) };
 }

@@ -6,6 +6,7 @@ import {
   maxChannelRequestBytes,
   NodeReport,
 } from '@quorate/contract';
+import { isBytes } from '../arguments/check-options.js';
 import { asQuorateError, hasCode, QuorateError } from '../error.js';
 import { Channels, silentMs } from '../http/channel.js';
 import { noticeClosedConnections } from '../http/closed-connections.js';
@@ -115,7 +116,7 @@ export class KnownNode extends Endpoint {
 
   override async json<T>(request: HttpRequest, schema: Schema<T>, signal: AbortSignal): Promise<T> {
     const { method = 'GET', path, headers, body, json, minBytes = 0 } = request;
-    const fits = isCarried(method, path) && headers === undefined && !(body instanceof Uint8Array);
+    const fits = isCarried(method, path) && headers === undefined && !isBytes(body);
     const channel = this.#channels?.present;
     if (!fits || minBytes >= maxChannelRequestBytes || !channel?.isUsable) {
       return super.json(request, schema, signal);

@@ -1,3 +1,5 @@
+import { isBytes } from '@quorate/raft/internals';
+
 /**
  * A text that is equal for two values exactly if their contents are. It reads every field, so a field that is added to the
  * core is included. Collections count by their items; maps and sets in any order.
@@ -7,7 +9,7 @@ export function fingerprint(value: unknown): string {
   if (typeof value === 'function') throw new TypeError('A closure may hide state.');
   if (typeof value === 'string') return `${value.length}"${value}`;
   if (typeof value !== 'object' || value === null) return String(value);
-  if (value instanceof Uint8Array) return fingerprint(Buffer.from(value).toString('latin1'));
+  if (isBytes(value)) return fingerprint(Buffer.from(value).toString('latin1'));
   if (Symbol.iterator in value) {
     const items = Array.from(value as Iterable<unknown>, fingerprint);
     return `[${(value instanceof Map || value instanceof Set ? items.sort() : items).join()}]`;

@@ -1,3 +1,5 @@
+import { isBytes } from '@quorate/raft/internals';
+
 const excerptLength = 160;
 
 /** A value as text, for comparisons and messages. It keeps the order of properties, because commands can depend on it. */
@@ -6,7 +8,7 @@ export function textOf(value: unknown): string {
     if (typeof part === 'bigint') return `${part}n`;
     if (part instanceof Map) return { Map: [...part] };
     if (part instanceof Set) return { Set: [...part] };
-    return part instanceof Uint8Array ? Buffer.from(part).toString('latin1') : part;
+    return isBytes(part) ? Buffer.from(part).toString('latin1') : part;
   });
 }
 

@@ -18,6 +18,7 @@ import {
 } from '../core/options.js';
 import { RaftError } from '../errors.js';
 import type { InitialMember } from '../transport/hello-parts.js';
+import { isBytes } from '../type-of.js';
 import { nodeAdvice, nodeOptions } from './validate-options.js';
 import type { ReadNeeds } from './calls/call.js';
 import {
@@ -291,7 +292,7 @@ export function checkedNeeds(options: ReadOptions): ReadNeeds {
 }
 
 export function checkCommand(command: unknown): void {
-  const fits = command instanceof Uint8Array && command.length <= maxCommandBytes;
+  const fits = isBytes(command) && command.length <= maxCommandBytes;
   must(fits, 'command', commandRule);
 }
 

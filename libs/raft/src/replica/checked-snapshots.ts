@@ -1,3 +1,4 @@
+import { isBytes, typeOf } from '../type-of.js';
 import type { Restoration, StateMachine } from './state-machine.js';
 
 /**
@@ -48,13 +49,4 @@ export function checkedRestoration(restoration: Partial<Restoration> | undefined
 
 function isIterable(value: unknown): value is Iterable<unknown> {
   return typeof value === 'object' && value !== null && Symbol.iterator in value;
-}
-
-/** Unlike `instanceof`, this accepts the bytes of another realm, as in Jest. */
-function isBytes(value: unknown): value is Uint8Array {
-  return ArrayBuffer.isView(value) && typeOf(value) === 'Uint8Array';
-}
-
-function typeOf(value: unknown): string {
-  return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }

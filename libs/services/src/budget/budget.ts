@@ -1,4 +1,5 @@
 import { errorBody, HttpError } from '@quorate/http';
+import { isBytes } from '@quorate/raft/internals';
 
 /** Memory that one request, stream or connection may keep alive. */
 export interface Reservation {
@@ -184,7 +185,7 @@ const FIELD_BYTES = 16;
 
 /** About the memory of plain data. A large value of the store counts too: it outlives a later write to its key. */
 export function bytesIn(data: unknown): number {
-  if (typeof data === 'string' || data instanceof Uint8Array) return data.length;
+  if (typeof data === 'string' || isBytes(data)) return data.length;
   if (typeof data !== 'object' || data === null) return 0;
   let bytes = 0;
   for (const field of Object.values(data)) bytes += FIELD_BYTES + bytesIn(field);

@@ -1,3 +1,4 @@
+import { runInNewContext } from 'node:vm';
 import { MessageType } from 'socket.io-adapter';
 import { describe, expect, it } from 'vitest';
 import type { Envelope, Message } from '../messages.js';
@@ -110,4 +111,9 @@ it('a field named __proto__ stays a field', () => {
 it('the size of a note does not multiply with the length of a field name', () => {
   const value = { ['x'.repeat(10_000)]: Array.from({ length: 100 }, () => -0) };
   expect(encode(envelopeOf(value)).length).toBeLessThan(30_000);
+});
+
+it('an ArrayBuffer of another realm arrives with its bytes', () => {
+  const foreign: unknown = runInNewContext('Uint8Array.of(255, 1).buffer');
+  expect(received(foreign, BROADCAST, true)).toEqual(Buffer.from([255, 1]));
 });

@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import { MessageType } from 'socket.io-adapter';
 import type { Envelope } from '../messages.js';
 import { isJsonPrimitive, type Note, noteOf, restore } from './notes.js';
@@ -60,7 +61,7 @@ function withoutMarks(_: string, value: unknown): unknown {
 }
 
 function bytesOf(value: unknown): Buffer | null {
-  if (value instanceof ArrayBuffer) return Buffer.from(value);
+  if (types.isArrayBuffer(value)) return Buffer.from(value);
   if (!ArrayBuffer.isView(value)) return null;
   return Buffer.from(value.buffer, value.byteOffset, value.byteLength);
 }

@@ -1,5 +1,6 @@
 import { EntryBatch } from '../../core/entry-batch.js';
 import type { AppendRequest, Message, ProposeRequest } from '../../core/message.js';
+import { isBytes } from '../../type-of.js';
 import { metaAt } from '../snapshot-store-suite.js';
 import { everyByte, highIndex } from '../suite.js';
 
@@ -64,6 +65,6 @@ export function proposal(id: number): ProposeRequest {
 export function inText(message: Message): string {
   return JSON.stringify(message, function (this: Record<string, unknown>, name, value: unknown) {
     const held = this[name];
-    return held instanceof Uint8Array ? Buffer.from(held).toString('hex') : value;
+    return isBytes(held) ? Buffer.from(held).toString('hex') : value;
   });
 }

@@ -60,6 +60,7 @@ it('the package has the manuals, the files for deployments and the examples, wit
       'deploy/kubernetes.yaml',
       'examples/library/stock.ts',
       'examples/nest/package.json',
+      'examples/replicas/replicas.mjs',
     ]),
   );
   expect(files.filter((file) => /\.test\.|\/test\/|node_modules|tokens$/.test(file))).toEqual([]);

@@ -4,7 +4,7 @@ import { oneNode } from '@quorate/test-kit/clusters/one-node';
 import { all, gate } from '@quorate/test-kit/promises';
 import { describe, expect, it, vi } from 'vitest';
 import { type Job, type JobResult, queue, type WorkOptions } from './index.js';
-import { count, hasCounts, startWorker } from './test/workers.js';
+import { count, hasCounts, openInOneMoment, startWorker } from './test/workers.js';
 
 const newClient = oneNode();
 const set = (key: string, value: string): Operation => ({ type: 'set', key, value });
@@ -31,7 +31,7 @@ async function endTogether(db: Client, results: readonly unknown[], options: Wor
     ...options,
   });
   await until('all jobs to start', () => worker.seen.length === results.length);
-  end.open();
+  await openInOneMoment(end);
   await worker.stop();
   return { ...worker, jobs, failed: await all(jobs.failed()) };
 }

@@ -1,11 +1,20 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { eventually } from '@quorate/test-kit';
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import type { Job, JobHandler, Queue, WorkOptions } from '../index.js';
 
 export const empty = { waiting: 0, delayed: 0, running: 0, failed: 0 };
 export const count = (key: string) => ({ writes: [{ type: 'increment', key } as const] });
 export const hasCounts = (jobs: Pick<Queue<unknown>, 'counts'>, counts = {}) =>
   eventually(async () => expect(await jobs.counts()).toEqual({ ...empty, ...counts }));
+
+/** Stops the clock while the jobs behind a gate end, so that a busy machine closes no batch early. */
+export async function openInOneMoment(gate: { open: () => void }): Promise<void> {
+  const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  gate.open();
+  await nextTurn();
+  clock.mockRestore();
+}
 
 /** Runs a worker until `stop` or the end of the test. */
 export function startWorker<T>(

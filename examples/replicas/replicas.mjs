@@ -18,7 +18,7 @@ const waitMs = 100_000;
 
 /**
  * Runs a command, and kills its whole process group when standard input closes. The system closes
- * that pipe even if the test is killed, so no replica and none of its children can outlive the test.
+ * that pipe even if the test is killed, so neither a replica nor its children outlive the test.
  */
 const launcher = 'exec 3<&0; (read -r _ <&3; kill -KILL 0) & exec "$@" 3<&- </dev/null';
 
@@ -80,7 +80,7 @@ class Cluster {
     this.#directory = directory;
   }
 
-  /** Waits until the replicas that are neither killed nor isolated agree on one of them as leader. */
+  /** Waits until the replicas that are neither killed nor isolated agree on a leader. */
   leader() {
     return until('a leader', async () => {
       const connected = this.replicas.filter((one) => one.isRunning && !one.isIsolated);

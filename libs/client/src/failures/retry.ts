@@ -13,7 +13,7 @@ export interface Backoff {
 export interface RetryOptions extends Backoff, PauseOptions {
   /** For all calls together. Default Infinity. */
   readonly timeoutMs?: number;
-  /** Replaces `firstMs` and `maxMs` with values that follow from the duration of the failed call. */
+  /** Replaces `firstMs` and `maxMs` according to the duration of the failed call. */
   readonly backoffAfter?: (callMs: number) => Backoff;
   /** Runs once for each failure. Default `isOutage`. */
   readonly mayRepeat?: (error: unknown) => boolean;

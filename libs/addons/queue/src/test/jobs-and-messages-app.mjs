@@ -59,7 +59,7 @@ db.txn = async (transaction, options) => {
   return result;
 };
 
-/** Takes the next number of a counter that other jobs change too. Only the condition makes it unique. */
+/** Takes the next number of a shared counter. Only the condition makes it unique. */
 async function sell(id, attempt) {
   const last = await db.getEntry('last-sold');
   await pause(Math.random() * 200);

@@ -8,7 +8,7 @@ export const count = (key: string) => ({ writes: [{ type: 'increment', key } as 
 export const hasCounts = (jobs: Pick<Queue<unknown>, 'counts'>, counts = {}) =>
   eventually(async () => expect(await jobs.counts()).toEqual({ ...empty, ...counts }));
 
-/** Stops the clock while the jobs behind a gate end, so that a busy machine closes no batch early. */
+/** Stops the clock while the waiting jobs end, so that a busy machine closes no batch early. */
 export async function openInOneMoment(gate: { open: () => void }): Promise<void> {
   const clock = vi.spyOn(performance, 'now').mockReturnValue(performance.now());
   gate.open();

@@ -176,7 +176,7 @@ export class JobTransitions {
     throw new QuorateError('condition-failed', message);
   }
 
-  /** The ticket comes last in both lists, so that an error names the positions that the handler gave. */
+  /** The ticket comes last, so that an error names positions in the handler's own lists. */
   #transactionOf(
     running: RunningTicket,
     operations: readonly Operation[],

@@ -55,6 +55,18 @@ test('whileLeading follows the leadership with rising tokens, and ends with the 
   await ended;
 });
 
+test('whileLeading ends when the signal of a polyfill aborts', async () => {
+  await using cluster = new TestCluster();
+  const [{ node }] = await cluster.form(1);
+  const signal = new EventTarget() as AbortSignal;
+  const work = (leading: Leading) => {
+    const aborted = once(leading.signal, 'abort');
+    signal.dispatchEvent(new Event('abort'));
+    return aborted;
+  };
+  await expect(node.whileLeading(work, { signal })).resolves.toBeUndefined();
+});
+
 test('whileLeading rejects when its work fails', async () => {
   await using cluster = new TestCluster();
   const [{ node }] = await cluster.form(1);

@@ -147,6 +147,7 @@ it('reads name the lease of a key, and revoking it removes its keys for good', a
     items: [{ id: lease }],
     next: lease,
   });
+  expect(await success(n1.fetch('/leases?after=&limit=1'))).toHaveProperty('items.length', 1);
   expect(await success(n1.fetch(`/leases?after=${lease - 1}&contents=true`))).toMatchObject({
     items: [{ contents: { keys: ['bound/a', 'bound/b'] } }, { contents: { keyCount: 0 } }],
   });

@@ -42,7 +42,7 @@ function isSameExpiry(one: Expiry, other: Expiry): boolean {
   );
 }
 
-function isSameValue(one: string | Uint8Array, other: string | Uint8Array): boolean {
+export function isSameValue(one: string | Uint8Array, other: string | Uint8Array): boolean {
   const [first, second] = [bytesOf(one), bytesOf(other)];
   return first.length === second.length && first.every((byte, at) => byte === second[at]);
 }

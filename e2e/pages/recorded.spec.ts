@@ -34,7 +34,8 @@ test('Data page of a recording: a note says that recordings have no values', asy
   dashboard,
 }) => {
   await dashboard.goTo(at('data', second));
-  await expect(dashboard.main.getByRole('note')).toContainText('the history holds no values');
+  await expect(dashboard.main.getByRole('note')).toContainText('the timeline holds no values');
+  await expect(dashboard.main).toContainText('A recording has no keys, and no history of keys.');
   await expect(dashboard.main.getByRole('button', { name: 'New key', exact: true })).toHaveCount(0);
 });
 

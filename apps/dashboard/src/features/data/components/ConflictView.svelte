@@ -19,7 +19,7 @@
   const mayForce = $derived(theirs !== null && write.conflict?.isRepeated === true);
 </script>
 
-<Comparison values={theirs && [theirs.value, write.draft]} name="yours">
+<Comparison values={theirs && [theirs.value, write.value()]} name="yours">
   {#snippet reason()}
     {#if theirs}
       <b>

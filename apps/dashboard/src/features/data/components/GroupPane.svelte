@@ -8,6 +8,7 @@
   import { LiveRead } from '../state/live-read.svelte.js';
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
+  import HistorySection from './HistorySection.svelte';
   import PaneHead from './PaneHead.svelte';
   import RemovalDialog from './RemovalDialog.svelte';
   import Usage from './Usage.svelte';
@@ -44,6 +45,7 @@
   <PaneHead name={prefix} {go} />
   <p class="total" data-field="count">{total ? count(total.keys, 'key') : '…'}</p>
   <p class="note">{whyNot(prefix) ?? 'Select a key to see or edit its value.'}</p>
+  <HistorySection selected={{ prefix }} />
   {#if prefix !== ''}
     <details bind:open={showsUsage}>
       <summary>Storage used by this folder</summary>

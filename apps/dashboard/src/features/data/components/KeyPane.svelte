@@ -13,6 +13,7 @@
   import { useLiveStore } from '../state/live-store.svelte.js';
   import { useWhyNot } from '../state/why-not.js';
   import CopyCurl from './CopyCurl.svelte';
+  import HistorySection from './HistorySection.svelte';
   import KeyFacts from './KeyFacts.svelte';
   import PaneHead from './PaneHead.svelte';
   import QueueWarning from './QueueWarning.svelte';
@@ -129,6 +130,7 @@
         Deletes the key on every node. You can undo it. Esc cancels.
       </p>
     {/if}
+    <HistorySection selected={key} />
     {#if found && formats}<ValueView value={found.value} {formats} />{/if}
   {:else if !problem}
     <p class="note">Reading…</p>

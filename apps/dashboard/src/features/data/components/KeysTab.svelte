@@ -70,7 +70,7 @@
     {/key}
     {#if drafts.writes.all.length > 0}
       <section class="pane" aria-labelledby="writes-title" aria-live="polite">
-        <h3 id="writes-title" class="eyebrow">Your writes</h3>
+        <h3 id="writes-title" class="eyebrow" tabindex="-1">Your writes</h3>
         {#each drafts.writes.all as write (write)}
           <WriteItem {write} address={store.source?.address ?? null} />
         {/each}

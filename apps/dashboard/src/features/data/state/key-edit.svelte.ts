@@ -36,7 +36,7 @@ export class KeyEdit extends KeyWrite {
     return 'problem' in json ? json.problem : null;
   }
 
-  protected override value(): string {
+  override value(): string {
     return valueOf(this.draft, this.#original);
   }
 }

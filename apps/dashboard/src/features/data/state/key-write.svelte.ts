@@ -67,7 +67,8 @@ export class KeyWrite {
     this.conflict = null;
   }
 
-  protected value(): string {
+  /** What a save writes. */
+  value(): Shown['value'] {
     return this.draft;
   }
 

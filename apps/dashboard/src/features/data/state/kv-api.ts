@@ -1,4 +1,4 @@
-import { QuorateError, type Schema } from '@quorate/client';
+import { type History, type HistoryOptions, QuorateError, type Schema } from '@quorate/client';
 import {
   type Consistency,
   KeyTree,
@@ -74,6 +74,18 @@ export async function readListed(source: Source, key: string) {
   const query = { prefix: key, delimiter: '/', limit: '1' };
   const [first] = (await readJson(source, '/kv', KeyTree, query)).items;
   return first?.kind === 'key' && first.key === key ? first : null;
+}
+
+/** A key, or the keys of a folder. */
+export type KeySelection = string | { readonly prefix: string };
+
+/** Changes from the node's history, newest first. A search can take many requests. */
+export function readChanges(
+  { address, consistency }: Source,
+  selected: KeySelection,
+  options: Pick<HistoryOptions, 'after' | 'limit' | 'signal'>,
+): Promise<History> {
+  return withClient(address, (client) => client.history(selected, { ...options, consistency }));
 }
 
 export function transact(node: Address, json: TxnRequest, idempotencyKey: string) {

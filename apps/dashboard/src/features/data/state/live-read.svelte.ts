@@ -34,6 +34,11 @@ export class LiveRead<T> {
     });
   }
 
+  /** Reads without waiting for the pause to end, because the user has asked for it. */
+  readonly readNow = (): void => {
+    if (this.#last) void this.#run(this.#last.source, this.#last.revision);
+  };
+
   async #run(source: Source, revision: unknown): Promise<void> {
     const attempt = (this.#last = { source, revision });
     this.#isBusy = true;

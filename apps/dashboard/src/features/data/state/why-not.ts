@@ -12,7 +12,9 @@ export function useWhyNot(role: 'writer' | 'operator' = 'writer') {
 
 /** Returns a function that says why the page has no node to read from. Call this while a component is created. */
 export function useWhyNoSource() {
-  const access = useAccess();
-  return (): string =>
-    access.isRefused ? 'The nodes need a valid token.' : 'No node is responding.';
+  const [access, cluster] = [useAccess(), useCluster()];
+  return (): string => {
+    if (cluster.recording) return 'A recording has no keys, and no history of keys.';
+    return access.isRefused ? 'The nodes need a valid token.' : 'No node is responding.';
+  };
 }

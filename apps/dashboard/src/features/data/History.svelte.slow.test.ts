@@ -126,7 +126,7 @@ test('a value with a TTL cannot be restored, and a restored value has no TTL', a
   store.set('prices/tea', 'offer', '?ttlMs=60000');
   store.set('prices/tea', 'last offer', '?ttlMs=60000');
   visit('key=prices/tea&history=open');
-  await toggle('Overwritten value not kept');
+  await toggle('Overwritten (value not kept)');
   await screen.findByText(/Such values are not kept/);
   expect(screen.queryByRole('button', { name: 'Restore' })).toBeNull();
   await toggle('Overwritten was “4”');
@@ -137,7 +137,7 @@ test('a value with a TTL cannot be restored, and a restored value has no TTL', a
 });
 
 test('a difference names changed line endings, and shows at most 500 lines', async () => {
-  const many = (word: string) => Array.from({ length: 400 }, (_, i) => word + i).join('\n');
+  const many = (word: string) => Array.from({ length: 400 }, (_, i) => `${word}${i}`).join('\n');
   for (const value of [many('old'), many('new').replaceAll('\n', '\r\n'), many('new')]) {
     store.set('list', value);
   }
@@ -198,9 +198,12 @@ test('Try again repeats a rejected search', async () => {
 });
 
 test.each<[Access, RegExp]>([
-  [{ role: 'reader' }, /permission to write here\. This needs a token with the role writer/],
   [
-    { role: 'writer', limits: { read: ['prices/'], write: ['prices/jam'] } },
+    { name: null, role: 'reader', limits: null },
+    /permission to write here\. This needs a token with the role writer/,
+  ],
+  [
+    { name: 'jam', role: 'writer', limits: { read: ['prices/'], write: ['prices/jam'] } },
     /only under prices\/jam/,
   ],
 ])('a token that may not write the key is told why, and asks no node: %j', async (access, why) => {

@@ -29,6 +29,7 @@
   );
   const { page, problem } = $derived(pages);
 
+  // A row of the previous page must not keep the list paused.
   $effect(() => {
     void page;
     opened = null;

@@ -28,7 +28,7 @@
   const { index, time, type, key, former } = $derived(change);
   const folder = $derived(groupsAround(key).at(-1) ?? '');
   const preview = $derived.by(() => {
-    if (former === null) return type === 'create' ? '' : 'value not kept';
+    if (former === null) return type === 'create' ? '' : '(value not kept)';
     if (former.encoding !== 'utf8') return 'was binary';
     return `was “${startOf(former.value.slice(0, 1_000))}”`;
   });

@@ -92,6 +92,8 @@
   @media (width < 60rem) {
     .split .shown {
       height: auto;
+      /* The page scrolls instead, and a sticky part must follow it. */
+      overflow: clip;
     }
 
     /* On a narrow screen, show either the tree or the selected key. */

@@ -22,8 +22,7 @@
 <section aria-label="Undo command">
   {#if command}
     <p class="note">
-      This command undoes the folder’s changes in these entries. Add <code>--dry-run</code> after
-      <code>undo</code> to preview it.
+      Undoes these changes. For a preview, add <code>--dry-run</code> after <code>undo</code>.
       {#if access.role !== null}Set QUORATE_TOKEN first.{/if}
     </p>
     <pre>{command}</pre>
@@ -51,5 +50,11 @@
   pre {
     white-space: pre-wrap;
     user-select: all;
+  }
+
+  @media (width < 60rem) {
+    section {
+      bottom: var(--foot);
+    }
   }
 </style>

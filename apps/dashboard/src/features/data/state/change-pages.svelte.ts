@@ -12,14 +12,15 @@ const minRestMs = 500;
 /** The pause after a search, as a multiple of its duration. It limits the node's load. */
 const restFactor = 20;
 
+type PageAfter = { readonly after: string | undefined; readonly page: History };
+
 /** One page of a node's history at a time. Create it while a component is created. */
 export class ChangePages {
   readonly #store = useLiveStore();
-  /** Another node may not have reached these cursors, so its history begins at the newest page. */
-  #cursors: readonly string[] = $derived.by(() => (void this.#store.source, []));
-  readonly #read: LiveRead<{ readonly after: string | undefined; readonly page: History }>;
+  #cursors = $state.raw<readonly string[]>([]);
+  readonly #read: LiveRead<PageAfter>;
   #revision = 0;
-  #shown: { readonly after: string | undefined; readonly page: History } | undefined;
+  #shown: PageAfter | undefined;
   readonly page: History | undefined;
 
   /** @param isPaused while true, the rows stay in their place */
@@ -29,6 +30,10 @@ export class ChangePages {
     const closed = new AbortController();
     onDestroy(() => closed.abort());
     const options = { limit: changesInPage[isKey ? 'key' : 'folder'], signal: closed.signal };
+    // Another node may not have reached a cursor yet, so it starts with its newest page.
+    $effect.pre(() => {
+      if (this.#store.source) this.#cursors = [];
+    });
     this.#read = new LiveRead(
       () => {
         // Older pages get no new changes, and a node that rejects the read would do so again.

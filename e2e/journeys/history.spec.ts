@@ -44,14 +44,17 @@ test('a key that curl has overwritten and one that it has deleted come back byte
 
   await button(page, 'shop/').click();
   await change(page, 'Deleted logo').click();
-  await page.getByRole('checkbox').first().check();
-  expect(await accessibilityViolations(dashboard, ['data?prefix=shop/&history=open'])).toEqual([]);
   await button(page, 'Restore').click();
   await expect(button(page, 'Undo the change of shop/logo')).toBeInViewport();
   expect(binary.equals(curl([`${folder}/logo`]))).toBe(true);
 
   await button(page, 'Undo the change of shop/logo').click();
   await expect.poll(() => cluster.get('n1', 'shop/logo')).toBeNull();
+
+  await page.getByRole('checkbox').first().check();
+  await change(page, 'Overwritten prices').click();
+  await expect(difference).toBeVisible();
+  expect(await accessibilityViolations(dashboard, ['data?prefix=shop/&history=open'])).toEqual([]);
 });
 
 test('a range of entries on two pages gives the undo command for the node that has them', async ({

@@ -79,5 +79,6 @@
 
   .eyebrow {
     float: right;
+    margin-left: var(--space-2);
   }
 </style>

@@ -6,12 +6,13 @@ import { root } from '../lib/workspace.mjs';
 import { previousRelease } from './releases.mjs';
 import { temporaryFolder } from './temporary-folder.mjs';
 
-test('the previous release is the minor version before that of package.json', () => {
+// After a release, package.json keeps its version until the next one starts.
+test('the previous release has the minor version of package.json, or the one before', () => {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const [major, minor] = version.split('.');
-  const expected = `${major}.${minor - 1}`;
-  const remedy = `tools/test-kit/releases.mjs must name ${expected} and its commit.`;
-  assert.equal(previousRelease.version, expected, remedy);
+  const before = `${major}.${minor - 1}`;
+  const remedy = `tools/test-kit/releases.mjs must name ${before} and its commit.`;
+  assert.ok([before, `${major}.${minor}`].includes(previousRelease.version), remedy);
 });
 
 test('a release that the Git history lacks gives an error with the cause and the remedy', async () => {

@@ -57,7 +57,7 @@ it('`status` names the enabled features', async () => {
   await eventually(async () => expect((await quorate('status')).output).toContain('nicknames'));
 });
 
-it('`compare` finds the store equal under load, and names each member that it leaves out', async () => {
+it('`compare` finds the store equal beside the previous release and under load, and names each member that it leaves out', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 3);
   const [n1, n2, n3] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
   const current = n3.program;
@@ -67,11 +67,8 @@ it('`compare` finds the store equal under load, and names each member that it le
   const db = connect([n1.url, n2.url], { timeoutMs: 100_000 });
   onTestFinished(() => db.close());
   await db.lock('job', () => db.set('a', 'b', { ttlMs: 600_000 }));
-  expect(await quorateAt(n1.url, ['compare'])).toMatchObject({
-    code: 0,
-    output: containing('is equal on n1, n2.'),
-    errors: containing('n3 was not compared: Its release cannot hash its state.'),
-  });
+  const equal = { code: 0, output: containing('is equal on n1, n2, n3.'), errors: '' };
+  expect(await quorateAt(n1.url, ['compare'])).toMatchObject(equal);
 
   await success(n3.fetch('/snapshot', { method: 'POST' }));
   await n3.stop();
@@ -90,7 +87,13 @@ it('`compare` finds the store equal under load, and names each member that it le
   stop.abort();
   await writing;
 
-  await Promise.all([n2.stop(), n3.stop()]);
+  await n3.stop();
+  expect(await quorateAt(n1.url, ['compare'])).toMatchObject({
+    code: 0,
+    output: containing('is equal on n1, n2.'),
+    errors: containing('n3 was not compared: No response'),
+  });
+  await n2.stop();
   expect(await quorateAt(n1.url, ['compare'])).toMatchObject({
     code: 1,
     output: containing('Too few members could be compared.'),

@@ -141,6 +141,25 @@ it('a node cannot be bootstrapped again, and RAFT_BOOTSTRAP has no effect', asyn
   expect((await foreign.status()).clusterId).toBe(clusterId);
 });
 
+it('two first joins that a node gets at the same time both succeed', async () => {
+  await using blank = await Cluster.prepare(HostedNode, 3);
+  const [first, ...others] = blank.nodes as [HostedNode, ...HostedNode[]];
+  await Promise.all(blank.nodes.map((node) => node.start()));
+  // Both requests reach the bootstrap in one turn of the event loop.
+  const arrived = Promise.withResolvers<undefined>();
+  const held = vi.spyOn(RaftService.prototype, 'bootstrapIfBlank');
+  held.mockImplementation(async function (this: RaftService) {
+    if (held.mock.calls.length === others.length) {
+      held.mockRestore();
+      arrived.resolve(undefined);
+    }
+    await arrived.promise;
+    await this.bootstrapIfBlank({ listenMs: 0 });
+  });
+  await Promise.all(others.map(({ id, raftPort }) => success(join(first, id, raftPort))));
+  await blank.settled();
+});
+
 it('a failed /join that has bootstrapped a cluster does not claim that nothing was changed', async () => {
   await using blank = await Cluster.prepare(HostedNode, 2);
   const [n1, n2] = blank.nodes as [HostedNode, HostedNode];

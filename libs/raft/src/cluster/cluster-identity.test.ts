@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { ClusterIdentity } from './cluster-identity.js';
 
 function identity(clusterId: string | null, adopt = (_id: string) => Promise.resolve()) {
@@ -17,6 +17,20 @@ describe('ClusterIdentity', () => {
     expect(blank.clusterId).toBeNull();
     await bootstrapped;
     expect(stored).toEqual([blank.clusterId]);
+  });
+
+  it('stores the cluster id once for simultaneous bootstraps', async () => {
+    const adopt = vi.fn(() => Promise.resolve());
+    const blank = identity(null, adopt);
+    await Promise.all([blank.bootstrap(), blank.bootstrap(), blank.bootstrap()]);
+    expect(adopt).toHaveBeenCalledOnce();
+  });
+
+  it('refuses to join a cluster from the moment of a bootstrap', async () => {
+    const blank = identity(null);
+    const bootstrapped = blank.bootstrap();
+    expect(blank.isFree).toBe(false);
+    await bootstrapped;
   });
 
   it('allows a founder that crashed before its first entry to found the same cluster again', async () => {

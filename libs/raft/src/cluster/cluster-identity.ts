@@ -54,7 +54,8 @@ export class ClusterIdentity {
    */
   async bootstrap(): Promise<void> {
     const clusterId = this.incarnation;
-    await this.storing;
+    // No `await` may come between the check that nothing is being stored and `adopt`.
+    while (this.storing !== null) await this.storing;
     if (this.current === null) await this.adopt(clusterId);
     if (this.current === clusterId) return;
     throw new RaftError(

@@ -10,6 +10,7 @@ import {
   TestCluster,
   type TestNode,
   until,
+  untilReady,
   word,
 } from '../node/test/cluster.js';
 import { KeptWords } from '../node/test/snapshots.js';
@@ -128,19 +129,63 @@ describe('adding a member', () => {
     expect(second!.words.list).toEqual(['again']);
   });
 
-  it('`add` succeeds if the new member stops answering after it was probed', async () => {
+  it('`add` has an unknown outcome if the new member stops after it was probed, and can be repeated', async () => {
     const transport = cluster.network.transport('n1:1');
-    const { node } = await cluster.open('n1', { transport });
+    const first = await cluster.open('n1', { transport });
+    const { node } = first;
     await node.bootstrap();
     const second = await cluster.open('n2');
     const identity = await node.membership.probe('n2:1');
     await second.node.close();
-    vi.spyOn(transport, 'probe')
-      .mockResolvedValueOnce(identity)
-      .mockReturnValue(new Promise(() => undefined));
-    await node.membership.add({ id: 'n2', address: 'n2:1' }, { timeoutMs: 500 });
+    vi.spyOn(transport, 'probe').mockResolvedValueOnce(identity);
+    await expect(node.membership.add({ id: 'n2', address: 'n2:1' })).rejects.toMatchObject({
+      code: 'peer-unreachable',
+      outcome: 'unknown',
+      message: expect.stringContaining('n2 has not confirmed that it has joined') as string,
+    });
     expect(roles(node.status)).toEqual(['n1 voter', 'n2 learner']);
+    await cluster.join(await cluster.open('n2', { log: second.log }), first);
   });
+
+  it('`add` fails at its timeout if the new member responds, but does not join', async () => {
+    const [{ node }] = await cluster.form(1);
+    const second = await cluster.open('n2');
+    vi.spyOn(second.log, 'adopt').mockRejectedValue(new Error('disk full'));
+    const adding = node.membership.add({ id: 'n2', address: 'n2:1' }, { timeoutMs: 500 });
+    await expect(adding).rejects.toMatchObject({ code: 'deadline', outcome: 'unknown' });
+  });
+
+  it.each(['winner', 'loser'])(
+    'of two clusters that add one node at the same time, one fails, and its advice leaves only the %s',
+    async (kept) => {
+      const shared = await cluster.open('n1');
+      const founders = [await cluster.open('n2'), await cluster.open('n3')];
+      for (const { node } of founders) await node.bootstrap();
+      for (const { node } of founders) await node.barrier();
+      const results = await Promise.allSettled(
+        founders.map(({ node }) => node.membership.add({ id: 'n1', address: 'n1:1' })),
+      );
+      const { clusterId } = shared.node.status;
+      const at = founders.findIndex(({ node }) => node.status.clusterId === clusterId);
+      const [winner, loser] = [founders[at]!, founders[1 - at]!];
+      expect(results[at]).toMatchObject({ status: 'fulfilled' });
+      expect(results[1 - at]).toMatchObject({
+        reason: {
+          code: 'cluster-mismatch',
+          outcome: 'unknown',
+          message: expect.stringContaining(`has joined the cluster ${clusterId}`) as string,
+        },
+      });
+
+      const [member, others] = kept === 'winner' ? [winner, [loser]] : [loser, [winner, shared]];
+      await Promise.all(others.map(({ node }) => node.close()));
+      for (const { id } of others) await cluster.join(await cluster.open(id), member);
+      await member.node.propose(word('a'));
+      await until(member, (status) => roles(status).every((role) => role.endsWith('voter')));
+      expect(member.node.status.configuration.members).toHaveLength(3);
+      if (kept === 'winner') await untilReady(shared);
+    },
+  );
 
   it('a member that was added with the option `learner` stays a learner until it is promoted', async () => {
     const [first] = await cluster.form(1);

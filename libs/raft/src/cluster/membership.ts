@@ -13,7 +13,7 @@ import type { CallOptions, Clock } from '../driver/options.js';
 import { checkAddress, checkId, checkUnique } from '../driver/settings.js';
 import { callOptions } from '../driver/validate-options.js';
 
-/** How long a change waits for a new member to hear from the leader, and the time between two probes. */
+/** How long a change waits for a removed member to learn of its return, and the time between two probes. */
 const adoption = { limitMs: 2000, probeMs: 10 };
 
 /** A member to add. The node itself reports its incarnation and attributes. */
@@ -96,8 +96,8 @@ export class Membership {
    * server that is added and promoted in one change may vote before it has caught up. If the new majority needs it,
    * the change waits until it has.
    * @throws RaftError `configuration-changed` (see `expectedIndex`), `unknown-member`, `last-voter`, `address-in-use`,
-   * `peer-unreachable`, `invalid-argument`, and the errors of `add`: nothing was changed; `deadline`: its `outcome` says whether the change
-   * may still happen
+   * `peer-unreachable`, `invalid-argument`: nothing was changed; `deadline` and the errors of `add`: their `outcome` says whether
+   * the change may have happened
    */
   async change(
     changes: MembershipChanges,
@@ -109,17 +109,18 @@ export class Membership {
     const placed = await this.commit(changes, options, terms);
     if (placed === null) throw new Error('the core returned no log entry for a membership change');
     const { add = [] } = changes;
-    await Promise.all(add.map(({ address }) => this.untilAdopted(address, terms)));
+    await Promise.all(add.map((member) => this.untilJoined(member, terms)));
     return { index: placed.index, term: placed.term };
   }
 
   /**
    * Adds a learner, which becomes a voter automatically when it has caught up. If the member exists, changes its
    * address. The node at the address is probed first. A member that returns with an emptied volume starts again as a
-   * learner. If nothing has to change, the call resolves with the current configuration. Afterwards the new
-   * member accepts calls, unless the leader could not reach it within two seconds.
-   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`, `older-member`: nothing
-   * was changed; `not-bootstrapped` if this node belongs to no cluster, but the peer could be added to one
+   * learner. If nothing has to change, the call resolves with the current configuration. It resolves only when the
+   * node has joined this cluster. The node then accepts calls, unless it was removed before and needs over two seconds to catch up.
+   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`, `older-member`; `not-bootstrapped`
+   * if this node belongs to no cluster, but the peer could be added to one. With the outcome `unknown`, the cluster may list a
+   * node that has not joined it.
    */
   add(member: NewMember, options: ChangeOptions = {}): Promise<MembershipChanged> {
     return this.change({ add: [member] }, options);
@@ -214,19 +215,23 @@ export class Membership {
   }
 
   /**
-   * Waits until a new member knows that it was added. From then on, its calls wait for the log instead of failing. Never rejects,
-   * because the change is committed.
+   * Waits until a new member belongs to this cluster. From then on, its calls wait for the log instead of failing.
+   * The first probe has reserved nothing, so another cluster may have taken the node since.
    */
-  private async untilAdopted(address: string, call: CallTerms): Promise<void> {
-    const { clock } = this;
-    const terms = { ...call, deadline: Math.min(call.deadline, clock.now() + adoption.limitMs) };
+  private async untilJoined(member: NewMember, terms: CallTerms): Promise<void> {
+    const { clock, identity } = this;
+    const returnsBy = clock.now() + adoption.limitMs;
+    let peer: LocalIdentity | undefined;
     try {
-      while (refusesCalls(await this.ask(address, terms)) && clock.now() < terms.deadline) {
+      for (;;) {
+        peer = await this.ask(member.address, terms);
+        if (peer.clusterId !== null && (peer.isRemoved !== true || clock.now() >= returnsBy)) break;
         await this.caller.prepare(sleep(clock, adoption.probeMs), terms);
       }
-    } catch {
-      // The member has stopped or is slow. The leader keeps trying to reach it.
+    } catch (cause) {
+      if (!peer?.clusterId) throw notJoined(member, cause);
     }
+    if (peer.clusterId !== identity.clusterId) throw joinedElsewhere(member, peer);
   }
 
   private ask(address: string, terms: CallTerms): Promise<LocalIdentity> {
@@ -257,8 +262,18 @@ export class Membership {
   }
 }
 
-function refusesCalls({ clusterId, isRemoved }: LocalIdentity): boolean {
-  return clusterId === null || isRemoved === true;
+function notJoined({ id, address }: NewMember, cause: unknown): RaftError {
+  const code = cause instanceof RaftError ? cause.code : 'peer-unreachable';
+  const message = `The cluster now lists ${id}, but ${id} has not confirmed that it has joined. Make sure that it runs, and that the leader can reach ${address}. Then add it again, or remove it.`;
+  return new RaftError(code, message, { outcome: 'unknown', retryable: true, cause });
+}
+
+function joinedElsewhere({ id, address }: NewMember, { clusterId }: LocalIdentity): RaftError {
+  const message =
+    `This cluster now lists ${id}, but ${id} at ${address} has joined the cluster ${clusterId} meanwhile, so there are two clusters. ` +
+    'To get one, decide whose data to keep. Stop the nodes of the other cluster, keep copies of their volumes, and empty the volumes. ' +
+    'Start these nodes without RAFT_BOOTSTRAP and without a list of initial members, and add each at a node of the cluster that you keep.';
+  return new RaftError('cluster-mismatch', message, { outcome: 'unknown', retryable: false });
 }
 
 /** @throws RaftError `invalid-argument` */

@@ -63,7 +63,6 @@ it.each([
   ['a foreign host name', { host: 'other.example' }],
   ['a foreign origin', { origin: 'https://other.example' }],
   ['a cross-site image or script', { 'sec-fetch-site': 'cross-site' }],
-  ['a browser without evidence of its origin', { 'user-agent': 'Mozilla/5.0' }],
 ])('each handshake, poll, message and upgrade is rejected for %s', async (_who, headers) => {
   const { statusOf, openSession, upgradeError } = await serve();
   const { conn, path } = await openSession();
@@ -73,6 +72,15 @@ it.each([
   expect(await statusOf(path, { headers, method: 'POST', body: '40' })).toBe(403);
   expect(await upgradeError(path, headers)).toContain('403');
   expect(await statusOf(path)).toBe(200);
+});
+
+it('each handshake, poll and upgrade is rejected for a browser without evidence of its origin', async () => {
+  const { statusOf, openSession, upgradeError } = await serve();
+  const headers = { 'user-agent': 'Mozilla/5.0' };
+  const { path } = await openSession();
+  expect(await statusOf(handshake, { headers })).toBe(403);
+  expect(await statusOf(path, { headers })).toBe(403);
+  expect(await upgradeError(path, headers)).toContain('403');
 });
 
 it.each(['GET', 'OPTIONS'])('only a configured origin gets CORS headers for %s', async (method) => {

@@ -35,9 +35,9 @@ function connect(
   options: Partial<ManagerOptions> = { transports: ['websocket'] },
 ): Socket<NodeToClient, ClientToNode> {
   const socket = io(node.url, {
+    reconnection: false,
     ...options,
     forceNew: true,
-    reconnection: false,
     extraHeaders: headers,
   }) as Socket<NodeToClient, ClientToNode>;
   open.push(socket);
@@ -280,17 +280,31 @@ describe('a WebSocket connection', () => {
     expect(await outcome(connect({ host: 'evil.example:8000' }))).toBe('refused');
   });
 
-  it('is closed if there are already 100', async () => {
+  it('is rejected while 100 are open, with one warning, and reconnects when there is space', async () => {
     const all = Array.from({ length: 100 }, () => connect());
     expect(await Promise.all(all.map(outcome))).toEqual(all.map(() => 'open'));
-    const late = connect();
-    const refusal = new Promise((resolve) => late.on('refused', resolve));
-    expect(await outcome(late)).toBe('open');
-    await until('the last connection closes', () => late.disconnected);
-    expect(await refusal).toMatchObject({ event: 'connect', error: { code: 'overloaded' } });
-    await until('the refusal is logged', () =>
-      node.output.includes('rejected a stream connection'),
+    const consumers = [['websocket'], ['polling'], ['polling', 'websocket']].map((transports) => {
+      const socket = connect({}, { transports, reconnection: true, reconnectionDelay: 10 });
+      const seen = { refusals: [] as unknown[], roles: [] as string[] };
+      socket.on('refused', (refusal) => seen.refusals.push(refusal));
+      socket.on('role', ({ role }) => seen.roles.push(role));
+      return seen;
+    });
+    const warnings = () => node.output.match(/stream connections are rejected: 100 are open/g);
+    await until('the warning', warnings);
+    const before = consumers.map(({ refusals }) => refusals.length);
+    await until('further attempts', () =>
+      consumers.every(({ refusals }, at) => refusals.length > before[at]! + 2),
     );
+    for (const { refusals, roles } of consumers) {
+      const error = { code: 'overloaded', retryable: true };
+      expect(refusals[0]).toMatchObject({ event: 'connect', error });
+      expect(roles).toEqual([]);
+    }
+
+    for (const socket of all.slice(0, consumers.length)) socket.disconnect();
+    await until('each has the role', () => consumers.every(({ roles }) => roles[0] === 'leader'));
+    expect(warnings()).toHaveLength(1);
   });
 });
 

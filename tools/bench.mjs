@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run bench`: measures Quorate and etcd on this machine.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import { ended } from './lib/child.mjs';

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run dev`: a local cluster as with `npm start`, and the dashboard from its sources, with hot reload.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { join } from 'node:path';
 import { prepare } from './lib/prepare.mjs';
 import { optionsOf, supervise } from './lib/supervise.mjs';

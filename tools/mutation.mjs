@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run test:mutation`: runs Stryker over the Raft core, or over a seeded sample of its lines.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { fork } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run prepare`: builds what the package `quorate` holds. npm runs it for `npm pack` and for a Git URL.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { realpathSync } from 'node:fs';
 import { run } from './lib/child.mjs';
 import { prepare } from './lib/prepare.mjs';

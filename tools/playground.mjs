@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run playground`: builds the playground if necessary and serves its static files on this machine.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { join } from 'node:path';
 import { prepare } from './lib/prepare.mjs';
 import { root, runTool, say } from './lib/workspace.mjs';

@@ -7,14 +7,14 @@ import { fileURLToPath } from 'node:url';
 
 const prepare = fileURLToPath(new URL('prepare.mjs', import.meta.url));
 const isCheckout = existsSync(prepare);
-const main = new URL(`../${isCheckout ? 'apps' : 'built'}/cli/dist/main.js`, import.meta.url);
+const cli = new URL(`../${isCheckout ? 'apps' : 'built'}/cli/`, import.meta.url);
 
 if (isCheckout) {
   const { wasEverBuilt } = await import('./lib/build.mjs');
-  if (!wasEverBuilt() || !existsSync(main)) {
+  if (!wasEverBuilt() || !existsSync(new URL('dist/main.js', cli))) {
     // The build prints to standard error, because standard output belongs to the command.
     const { status } = spawnSync(process.execPath, [prepare], { stdio: ['ignore', 2, 2] });
     if (status !== 0) process.exit(status ?? 1);
   }
 }
-await import(main.href);
+await import(new URL('bin/quorate.js', cli).href);

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm start`: installs and builds if necessary, then starts a local cluster.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { helpText } from '../apps/supervisor/src/cli/option-list.js';
 import { prepare } from './lib/prepare.mjs';
 import { supervise } from './lib/supervise.mjs';

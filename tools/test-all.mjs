@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run test:all`: what each change must pass after `npm test`. It repeats no test of that command.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { runSuite } from './lib/run-suite.mjs';
 import { runTool } from './lib/workspace.mjs';
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm test`: installs what is missing, and runs the quick checks. Nx skips those whose inputs have not changed.
-import './lib/check-node.mjs';
+import '../apps/cli/bin/check-node.js';
 import { runSuite } from './lib/run-suite.mjs';
 import { runTool } from './lib/workspace.mjs';
 

@@ -52,6 +52,22 @@ it('`quorate/raft` loads no zod, although `quorate/embed` does', () => {
   expect(['raft', 'embed'].map(loadsZod)).toEqual(['false', 'true']);
 });
 
+it.each([manifest.bin.quorate, 'built/cli/bin/quorate.js'])(
+  'on an older Node.js, %s names the version that it needs',
+  (command) => {
+    const older = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '24.0.0' })`;
+    const args = [join(installed, command), '--version'];
+    expect(run(process.execPath, args)).toContain(manifest.version);
+    expect(
+      spawnSync(process.execPath, ['--import', older, ...args], { encoding: 'utf8' }),
+    ).toMatchObject({
+      status: 1,
+      stdout: '',
+      stderr: expect.stringMatching(/^Quorate needs Node.js 26 or newer.*\n$/) as string,
+    });
+  },
+);
+
 it('the package has the manuals, the files for deployments and the examples, without their tests', () => {
   expect(files).toEqual(
     expect.arrayContaining([

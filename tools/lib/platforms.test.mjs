@@ -23,7 +23,7 @@ test('a checkout accepts only the supported versions of Node.js', () => {
   const check = (version) =>
     run(`
       Object.defineProperty(process.versions, 'node', { value: '${version}' });
-      await import('./check-node.mjs');`);
+      await import('../../apps/cli/bin/check-node.js');`);
   for (const version of ['26.0.0', '27.1.0']) assert.equal(check(version).status, 0);
   for (const version of ['20.19.0', '25.9.0']) {
     const { status, stderr } = check(version);

@@ -407,6 +407,38 @@ test('edits to the code of a link survive a reload, another exercise and another
   await expect(page.getByRole('alert')).toContainText('another browser');
 });
 
+test('a link offers each copy that its edits have made, and no other link does', async ({
+  page,
+}) => {
+  const link = linkTo({ codes: { persist: '// original' } });
+  const offers = page.getByRole('button', { name: 'Show my edits' });
+  async function open(address: string, code: string): Promise<void> {
+    await page.goto('about:blank');
+    await page.goto(address);
+    await expect(editor(page)).toHaveText(code);
+  }
+  await open(link, '// original');
+  await expect(offers).toHaveCount(0);
+  await editor(page).fill('// first');
+  await editor(page).fill('// first edit');
+
+  await open(link, '// original');
+  await button(page, 'Show my edits').click();
+  await expect(editor(page)).toHaveText('// first edit');
+  await page.goBack();
+  await expect(editor(page)).toHaveText('// original');
+  await editor(page).fill('// second edit');
+
+  for (const [at, code] of ['// first edit', '// second edit'].entries()) {
+    await open(link, '// original');
+    await expect(offers).toHaveCount(2);
+    await offers.nth(at).click();
+    await expect(editor(page)).toHaveText(code);
+  }
+  await open(linkTo({ codes: { persist: '// another' } }), '// another');
+  await expect(offers).toHaveCount(0);
+});
+
 test('a link of 0.7 to the last exercise replays its run, and gets the solution of matchIndex', async ({
   page,
 }) => {

@@ -139,6 +139,54 @@ test('the first change in a link makes a copy, which no other link or new cluste
   await expect(clock(page)).toHaveText('10.000 s');
 });
 
+test('closing a lesson or Break Raft returns to the run that the visitor has left, also after a reload', async ({
+  page,
+}) => {
+  await page.goto(server.url);
+  await stopTime(page);
+  await page.goto(linkTo(1));
+  await expect(clock(page)).toHaveText('20.000 s');
+  async function startLesson(): Promise<void> {
+    await button(page, 'Lessons').click();
+    await button(page, 'Start lesson 1').click();
+    await expect(stop(page, 0)).toBeVisible();
+  }
+  await startLesson();
+  await page.reload();
+  await button(page, 'Close the lessons').click();
+  await expect(clock(page)).toHaveText('20.000 s');
+
+  await startLesson();
+  await button(page, 'Link and new cluster').click();
+  await button(page, 'New cluster').click();
+  await button(page, 'Kill n1').click();
+  await expect(start(page)).toBeVisible();
+  await stopTime(page);
+  const time = await clock(page).innerText();
+  await button(page, 'Break Raft').click();
+  await page.getByRole('button', { name: /Commit an old term/ }).click();
+  await button(page, 'Close the lessons').click();
+  await expect(clock(page)).toHaveText(time);
+  await expect(start(page)).toBeVisible();
+});
+
+test('in another tab, the address of a copy says that the run is not there', async ({
+  page,
+  context,
+}) => {
+  const tabs = [page, await context.newPage()];
+  for (const [at, tab] of tabs.entries()) {
+    await tab.goto(linkTo(at + 1));
+    await expect(clock(tab)).toHaveText('20.000 s');
+    await button(tab, 'Run').click();
+    await expect(tab).toHaveURL(/continued=/);
+  }
+  await page.goto(tabs[1]!.url());
+  await expect(page.getByRole('alert').filter({ hasText: 'only another tab' })).toBeVisible();
+  await expect(button(page, 'Kill n1')).toBeVisible();
+  await expect(page).not.toHaveURL(/continued=/);
+});
+
 test('without a clipboard, a copied link stays in the address only until the run goes on', async ({
   page,
 }) => {

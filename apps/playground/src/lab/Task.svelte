@@ -50,7 +50,14 @@
     <p class="notice">
       This code is from a link. It runs only when you click Check, and does not replace your own.
       {#if bench.copy !== null && bench.isSaved}
-        This browser keeps your edits under the present address.
+        This browser keeps your edits, and offers them when you open the link again.
+      {:else if bench.copy === null && lab.copies.length > 0}
+        You have edited this link before.
+        {#each lab.copies as id, position (id)}
+          <button type="button" class="button" onclick={() => lab.open(playground, exercise, id)}>
+            Show my edits{lab.copies.length > 1 ? ` (${position + 1})` : ''}
+          </button>
+        {/each}
       {/if}
       <button type="button" class="button" onclick={() => lab.open(playground, exercise)}>
         Show my own code

@@ -6,7 +6,7 @@ import { exercises, rulesOf } from './exercises/catalogue.js';
 import { grantVote } from './exercises/elections.js';
 import type { Exercise } from './exercises/exercise.js';
 import { matchIndex } from './exercises/logs.js';
-import { hasCopy, loadCode } from './storage.js';
+import { addCopy, hasCopy, loadCode, loadCopies } from './storage.js';
 import { Workbench } from './workbench.svelte.js';
 
 const linkProblems = {
@@ -29,11 +29,16 @@ export function addressOf({ id }: Exercise, packed: string | null = null): strin
 const addressOfCopy = (exercise: Exercise, copy: string | null) =>
   addressOf(exercise) + (copy === null ? '' : `&copy=${encodeURIComponent(copy)}`);
 
+/** A link's content is gzip, whose last bytes are a checksum and the length. */
+const idOfLink = ({ id }: Exercise, packed: string) => `${id}.${packed.slice(-12)}`;
+
 /** Keeps the address and the open exercise in step. */
 class Lab {
   bench = $state.raw<Workbench>();
   /** Why the address could not be opened as it is. */
   problem = $state<string | null>(null);
+  /** The stored copies of the link that the address names. */
+  copies = $state.raw<readonly string[]>([]);
   #address: string | null = null;
 
   async followAddress(playground: Playground): Promise<void> {
@@ -49,6 +54,8 @@ class Lab {
       packed === null ? copyOf(exercise, copy) : complete(await unpackWork(packed), exercise);
     if (address !== this.#address) return;
 
+    const linkId = packed === null ? null : idOfLink(exercise, packed);
+    this.copies = linkId === null ? [] : loadCopies(linkId);
     this.problem = null;
     if (typeof link === 'string') this.problem = `${linkProblems[link]} Your own code is shown.`;
     else if (id !== '' && id !== exercise.id) this.problem = `There is no exercise “${id}”.`;
@@ -59,6 +66,7 @@ class Lab {
     };
     const edited = (edit: string | null) => {
       const named = addressOfCopy(exercise, edit);
+      if (linkId !== null && edit !== null && named !== this.#address) addCopy(linkId, edit);
       // Without a clipboard, Copy link has left its link in the address.
       if (named !== this.#address || location.hash.includes('work=')) replaceAddress(named);
       this.#address = named;
@@ -71,11 +79,16 @@ class Lab {
     showRun(this.bench.run);
   }
 
-  /** Opens an exercise with the visitor's own code. */
-  async open(playground: Playground, exercise: Exercise): Promise<void> {
-    if (addressOf(exercise) === this.#address) return;
+  /** Opens an exercise with the visitor's own code, or with a stored copy of a link. */
+  async open(
+    playground: Playground,
+    exercise: Exercise,
+    copy: string | null = null,
+  ): Promise<void> {
+    const address = addressOfCopy(exercise, copy);
+    if (address === this.#address) return;
     keepAddress();
-    replaceAddress(addressOf(exercise));
+    replaceAddress(address);
     await this.followAddress(playground);
   }
 }

@@ -33,6 +33,12 @@ const codeName = ({ id }: Rule, copy: string | null) =>
 
 export const hasCopy = (rule: Rule, copy: string): boolean => load(codeName(rule, copy)) !== null;
 
+/** The copies that edits of a link have made, the oldest first. */
+export const loadCopies = (linkId: string): string[] => load(`copies.${linkId}`)?.split(' ') ?? [];
+
+export const addCopy = (linkId: string, copy: string): boolean =>
+  save(`copies.${linkId}`, [...loadCopies(linkId), copy].join(' '));
+
 export const loadCode = (rule: Rule, copy: string | null): string =>
   load(codeName(rule, copy)) ?? rule.start;
 

@@ -15,6 +15,8 @@
         return 'This run is from another version of the playground. Its actions can be replayed, but the run may differ.';
       case 'own-run-of-other-version':
         return 'Your run is from another version of the playground. Its actions were replayed, but the run may differ.';
+      case 'no-copy':
+        return 'This address names a run that only another tab has stored. Your own cluster is shown instead. To share a run, use Copy link.';
       case 'long-link':
         return 'This run has so much data that a web server may reject its link.';
       case 'failed':

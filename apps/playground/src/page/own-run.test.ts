@@ -45,13 +45,22 @@ test("a continued link is kept beside the visitor's own run, each with its speed
   ]);
 });
 
-test('each changed link gets its own slot, after the one that 0.18 has stored', async () => {
+test('each changed link gets its own slot, beside the one that 0.18 has stored', async () => {
   const stored = '{"version":"13","seed":7,"fault":null,"actions":[],"until":3000}';
   stubStorage().set('quorate.playground.continued.run', stored);
-  saveOwnRun(freeSlot(), visit(kill), paused);
+  const slot = freeSlot();
+  saveOwnRun(slot, visit(kill), paused);
   expect(await loadOwnRun(1)).toMatchObject({ link: { moment: { seed: 7 } } });
-  expect(await loadOwnRun(2)).toMatchObject({ link: { moment: visit(kill) } });
-  expect(freeSlot()).toBe(3);
+  expect(await loadOwnRun(slot)).toMatchObject({ link: { moment: visit(kill) } });
+  expect(freeSlot()).not.toBe(slot);
+});
+
+test('the slot of a copy names no run in another tab that has a copy too', async () => {
+  stubStorage();
+  const slot = freeSlot();
+  stubStorage();
+  saveOwnRun(freeSlot(), visit(kill), paused);
+  expect(await loadOwnRun(slot)).toBeNull();
 });
 
 test.each([

@@ -33,12 +33,11 @@ const nameIn = (slot: Slot, name: string) =>
 
 export const hasRun = (slot: Slot): boolean => loadFromTab(nameIn(slot, 'run')) !== null;
 
-/** The slot for a new copy. */
-export function freeSlot(): number {
-  let slot = 1;
-  while (hasRun(slot)) slot++;
-  return slot;
-}
+/** Random, so that the address of a copy never names another run in another tab. */
+export const freeSlot = (): number => 2 + Math.floor(Math.random() * 1e9);
+
+/** The slot of the run that the visitor has seen last. A lesson or a puzzle returns to it. */
+export const lastSlot = (): Slot => Number(loadFromTab('last-slot')) || 'own';
 
 /** Synchronous, because a page that is being left cannot wait. */
 export function saveOwnRun(slot: Slot, moment: Moment, { speed, isPaused }: Pace): void {
@@ -47,6 +46,7 @@ export function saveOwnRun(slot: Slot, moment: Moment, { speed, isPaused }: Pace
   saveInTab(nameIn(slot, 'run'), jsonOf({ version: replays.version, seed, fault, actions, until }));
   saveInTab(nameIn(slot, 'speed'), String(isPaused ? 0 : speed));
   saveInTab(nameIn(slot, 'chosen-speed'), String(speed));
+  saveInTab('last-slot', String(slot));
 }
 
 /** null if this tab has none. */

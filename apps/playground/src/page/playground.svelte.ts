@@ -19,6 +19,7 @@ import {
   freeSlot,
   hasRun,
   initialSpeed,
+  lastSlot,
   loadOwnRun,
   type Pace,
   saveOwnRun,
@@ -33,6 +34,7 @@ const bootstrappedAt = 1_000;
 export type Problem =
   | LinkProblem
   | { readonly type: 'long-link' }
+  | { readonly type: 'no-copy' }
   | { readonly type: 'own-run-of-other-version' }
   | { readonly type: 'failed'; readonly reason: string | undefined };
 
@@ -129,7 +131,7 @@ export class Playground implements Embedding {
     void this.openLesson(id);
   }
 
-  /** Opens a lesson at the stop of a step. With any other id, the run of a lesson gives way to the visitor's own. */
+  /** Opens a lesson at the stop of a step. With any other id, the run that the visitor has left returns. */
   async openLesson(id: string | null, step?: number): Promise<void> {
     // The lesson takes the link's place in the address.
     this.#keepChange();
@@ -155,7 +157,7 @@ export class Playground implements Embedding {
       });
       if (lesson.isBreakRaft && step === undefined) this.setSpeed(scriptSpeeds.fast);
     } else if (slot ? slot !== this.#slot : this.script !== undefined || this.attempt) {
-      await this.#resume(slot ?? 'own');
+      await this.#resume(slot ?? lastSlot());
     }
   }
 
@@ -179,7 +181,8 @@ export class Playground implements Embedding {
   /** Opens what the address names: a run, a lesson, a puzzle, an exercise, or else the visitor's own cluster. */
   async openAddress(): Promise<void> {
     const query = new URLSearchParams(location.search);
-    const slot = Number(query.get('continued')) || 'own';
+    const copy = Number(query.get('continued'));
+    const slot = copy || (query.has('lesson') ? lastSlot() : 'own');
     const { missing, params } = routeOf(location.hash);
     // A link opens its run or lesson even if it names a page that the dashboard lacks.
     if (missing !== undefined) replaceAddress(`${location.search}#/cluster`);
@@ -214,7 +217,10 @@ export class Playground implements Embedding {
     if (this.#run !== run) return;
     if (kept === null || !('moment' in kept.link)) {
       if (slot === 'own') this.#startIn(slot);
-      else await this.#resume('own');
+      else {
+        await this.#resume('own');
+        this.problem = { type: 'no-copy' };
+      }
       return;
     }
     const { link, pace } = kept;

@@ -26,7 +26,7 @@ export { QuorateError } from './error.js';
 export type { Download } from './http/download.js';
 export type { HttpRequest, Schema } from './http/endpoint.js';
 export type { Entry } from './keys/entry.js';
-export type { History, HistoryItem } from './keys/history.js';
+export type { HistoryResult, HistoryItem } from './keys/history.js';
 export type { ListedKey } from './keys/ranges.js';
 export type { Update } from './keys/updates.js';
 export type { MemberStatus } from './cluster-calls.js';

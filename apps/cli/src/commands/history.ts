@@ -1,4 +1,4 @@
-import type { History, HistoryItem, HistoryOptions } from '@quorate/client';
+import type { HistoryResult, HistoryItem, HistoryOptions } from '@quorate/client';
 import { printable, quotedStart } from '@quorate/transfer';
 import { type Context, jsonFor, show } from '../context.js';
 import { CommandError, exitCodes, hasCode } from '../errors.js';
@@ -36,7 +36,7 @@ export async function* historyPages(
   key: string,
   isPrefix: true | undefined,
   { from }: Pick<HistoryOptions, 'from'>,
-): AsyncGenerator<History, void> {
+): AsyncGenerator<HistoryResult, void> {
   const selected = isPrefix ? { prefix: key } : key;
   try {
     for (let after: string | null | undefined; after !== null;) {

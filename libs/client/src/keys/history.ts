@@ -9,13 +9,13 @@ import { readQuery } from './key-call.js';
 import { maxPage } from './ranges.js';
 
 /** What one log entry has done to one key. */
-export interface HistoryItem extends Readonly<Omit<KeyChange, 'former'>> {
+export interface HistoryItem extends Omit<KeyChange, 'former'> {
   /** The key before the change. null for `create`, and if the key had a TTL or a lease. */
   readonly former: Entry | null;
 }
 
 /** The recent changes of a key or prefix. */
-export interface History extends Readonly<Omit<HistoryPage, 'items' | 'next'>> {
+export interface HistoryResult extends Omit<HistoryPage, 'items' | 'next'> {
   /** Newest first. */
   readonly items: readonly HistoryItem[];
   /** Pass it as `after` for older changes; null if there are none. */
@@ -34,7 +34,7 @@ export async function readHistory(
   scope: Scope,
   options: HistoryOptions,
   readPage: (query: Query, isFirst: boolean) => Promise<HistoryPage>,
-): Promise<History> {
+): Promise<HistoryResult> {
   const { from, limit = 100 } = options;
   must(
     limit === Infinity || isWholeNumber(limit, 1, Infinity),

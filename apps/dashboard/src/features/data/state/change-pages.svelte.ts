@@ -1,4 +1,4 @@
-import type { History } from '@quorate/client';
+import type { HistoryResult } from '@quorate/client';
 import { onDestroy } from 'svelte';
 import type { Problem } from '../../../api/failure.js';
 import { groupsAround } from '../logic/branch.js';
@@ -12,7 +12,7 @@ const minRestMs = 500;
 /** The pause after a search, as a multiple of its duration. It limits the node's load. */
 const restFactor = 20;
 
-type PageAfter = { readonly after: string | undefined; readonly page: History };
+type PageAfter = { readonly after: string | undefined; readonly page: HistoryResult };
 
 /** One page of a node's history at a time. Create it while a component is created. */
 export class ChangePages {
@@ -21,7 +21,7 @@ export class ChangePages {
   readonly #read: LiveRead<PageAfter>;
   #revision = 0;
   #shown: PageAfter | undefined;
-  readonly page: History | undefined;
+  readonly page: HistoryResult | undefined;
 
   /** @param isPaused while true, the rows stay in their place */
   constructor(selected: KeySelection, isPaused: () => boolean) {

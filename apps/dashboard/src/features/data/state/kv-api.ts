@@ -1,4 +1,9 @@
-import { type History, type HistoryOptions, QuorateError, type Schema } from '@quorate/client';
+import {
+  type HistoryResult,
+  type HistoryOptions,
+  QuorateError,
+  type Schema,
+} from '@quorate/client';
 import {
   type Consistency,
   KeyTree,
@@ -84,7 +89,7 @@ export function readChanges(
   { address, consistency }: Source,
   selected: KeySelection,
   options: Pick<HistoryOptions, 'after' | 'limit' | 'signal'>,
-): Promise<History> {
+): Promise<HistoryResult> {
   return withClient(address, (client) => client.history(selected, { ...options, consistency }));
 }
 

@@ -14,6 +14,8 @@ const team = '5e0a'.repeat(12);
 const { newFolder, start } = ownPrograms();
 /** Of the local cluster, with the operator's token, and of a dashboard that connects to it with the reader's. */
 let links: { local: string; connected: string };
+/** The address of one node. */
+let node: string;
 /** Serves the connected dashboard over TLS, in a folder. */
 let proxy: ReverseProxy;
 
@@ -40,7 +42,8 @@ test.beforeAll(async () => {
   const { cert, key } = expiringCertificate(newFolder(), 'proxy', 30);
   const tls = { cert: await readFile(cert), key: await readFile(key) };
   proxy = await ReverseProxy.start(port + 1, { tls });
-  const connected = start([supervisor, `--connect=127.0.0.1:${port + 2}`, `--port=${port + 1}`], {
+  node = `127.0.0.1:${port + 2}`;
+  const connected = start([supervisor, `--connect=${node}`, `--port=${port + 1}`], {
     QUORATE_TOKEN: reader,
     QUORATE_ALLOWED_ORIGINS: new URL(proxy.url).origin,
   });
@@ -87,6 +90,34 @@ test('Log out ends the login in all tabs, and a reload does not bring it back', 
   await other.close();
   await page.reload();
   await expect(page.getByRole('dialog', { name: 'Enter your token' })).toBeVisible();
+});
+
+test("a change of the server's token ends the stream of an open page, which asks for a login", async ({
+  page,
+  context,
+}) => {
+  const file = join(newFolder(), 'token');
+  await writeFile(file, operator);
+  const server = start(
+    [supervisor, `--connect=${node}`, `--port=${await freePorts(1)}`, `--token-file=${file}`],
+    {},
+  );
+  const link = await loginLinkOf(server);
+  await page.goto(link);
+  await expect(roleIn(page)).toHaveAccessibleName('Role: operator');
+
+  await writeFile(file, reader);
+  await expect(page.getByRole('dialog')).toContainText('A login ends when');
+  await page.keyboard.press('Escape');
+  await expect(
+    page.getByRole('heading', { name: 'Unknown: the nodes need a token.' }),
+  ).toBeVisible();
+  await expect(roleIn(page)).toHaveCount(0);
+
+  const printed = () => /The new login link:\s+\S+(#\S+)\n/.exec(server.output)?.[1];
+  const hash = await server.until('it prints a new link', printed);
+  await (await context.newPage()).goto(link.replace(/#.*/, hash));
+  await expect(roleIn(page)).toHaveAccessibleName('Role: reader');
 });
 
 for (const server of ['local', 'connected'] as const) {

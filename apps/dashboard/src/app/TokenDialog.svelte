@@ -23,7 +23,10 @@
   <form {onsubmit}>
     <p>{reason}</p>
     {#if access.isRefused && !access.hasOwnToken}
-      <p>If the dashboard server has printed a login link, you can open that link instead.</p>
+      <p>
+        If the dashboard server has printed a login link, you can open the latest one instead.
+        {#if access.hasLogin}A login ends when that server restarts, or its token changes.{/if}
+      </p>
     {/if}
     <label class="field">
       Token

@@ -1,5 +1,6 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
+import type { Writable } from 'node:stream';
 import { loginHeader, loginProtocol, pageTokenHeader } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { digestOf } from '@quorate/settings';
@@ -19,6 +20,7 @@ const checkMs = 1000;
 export class Login {
   #lent: { readonly token: string | null; readonly secret: string } | undefined;
   #onNewLink: (() => void) | undefined;
+  readonly #borrowers = new Set<Writable>();
 
   /** @param token null if the server has none. Then nobody needs to log in */
   constructor(private readonly token: ClientToken) {}
@@ -35,17 +37,24 @@ export class Login {
     return token === null ? dashboardUrl : `${dashboardUrl}/login#secret=${secret}`;
   }
 
-  /** The server's token, if it is lent to the sender of these headers. */
-  lentToken(headers: IncomingHttpHeaders): string | null {
-    const { token, secret } = this.#current();
-    const ofSocket = protocolsIn(headers).find(isLogin)?.slice(loginProtocol.length);
-    return isSame(String(headers[loginHeader] ?? ofSocket), secret) ? token : null;
+  /**
+   * The server's token, if the sender of these headers has logged in. A node may go on accepting a
+   * former token, so a change of the token destroys the borrower.
+   * @param borrower the sender's socket, or the response to its request
+   */
+  lend(headers: IncomingHttpHeaders, borrower: Writable): string | null {
+    const token = this.#tokenFor(headers);
+    if (token === null) return null;
+    // A proxied socket already has as many `close` listeners as Node.js allows without a warning.
+    for (const earlier of this.#borrowers) if (earlier.destroyed) this.#borrowers.delete(earlier);
+    this.#borrowers.add(borrower);
+    return token;
   }
 
   /** Whether the sender may control the node processes and read their output, which no node can check. */
   isTrusted(headers: IncomingHttpHeaders): boolean {
     const { token } = this.#current();
-    if (token === null || this.lentToken(headers) !== null) return true;
+    if (token === null || this.#tokenFor(headers) !== null) return true;
     return isSame(tokenOfPage(headers) ?? '', token);
   }
 
@@ -61,7 +70,7 @@ export class Login {
   addRoutes(app: FastifyInstance): void {
     app.get('/login', (_request, reply) => reply.type('text/html').send(loginPage));
     app.get('/api/login', ({ headers }, reply) => {
-      if (this.lentToken(headers) === null) {
+      if (this.#tokenFor(headers) === null) {
         throw forbidden(
           'This login link is not valid. Open the last link that the dashboard server has printed.',
         );
@@ -70,11 +79,18 @@ export class Login {
     });
   }
 
+  #tokenFor(headers: IncomingHttpHeaders): string | null {
+    const { token, secret } = this.#current();
+    const ofSocket = protocolsIn(headers).find(isLogin)?.slice(loginProtocol.length);
+    return isSame(String(headers[loginHeader] ?? ofSocket), secret) ? token : null;
+  }
+
   #current() {
     const token = typeof this.token === 'function' ? this.token() : this.token;
     const before = this.#lent;
     if (before?.token === token) return before;
     const lent = (this.#lent = { token, secret: randomBytes(24).toString('hex') });
+    for (const borrower of this.#borrowers) borrower.destroy();
     if (before !== undefined) this.#onNewLink?.();
     return lent;
   }

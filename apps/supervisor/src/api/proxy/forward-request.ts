@@ -1,5 +1,6 @@
 import { type IncomingMessage, request as requestHttp } from 'node:http';
 import { request as requestHttps } from 'node:https';
+import type { Writable } from 'node:stream';
 import { maxBatchBytes } from '@quorate/contract';
 import { errorBody, HttpError } from '@quorate/http';
 import { directAgent } from '../../fleet/direct-http.js';
@@ -26,14 +27,14 @@ export function forwardRequest(
   id: string,
   node: Target,
   login: Login,
-  client: NodeJS.WritableStream,
+  client: Writable,
 ): Promise<IncomingMessage> {
   return new Promise((resolve, reject) => {
     const { method, url = '' } = incoming;
     const target = below(node.url, url.replace(proxiedPath, '$2'));
     const isSecure = target.protocol === 'https:';
     const request = isSecure ? requestHttps : requestHttp;
-    const headers = requestHeaders(node, incoming.headers, login);
+    const headers = requestHeaders({ ...node, url: target }, incoming.headers, login, client);
     const agent = isSecure || node.kind === 'elsewhere' ? undefined : directAgent;
     const outgoing = request(target, { method, headers, agent }, resolve);
     let wasConnected = false;

@@ -21,7 +21,7 @@ export function forwardSocket(
   // TLS does not allow an IP address as the name of a server.
   const named = isIP(host) === 0 && { servername: host };
   const node = isSecure ? connectTls({ host, port, ...named }) : connectTcp(port, host);
-  const lines = Object.entries(requestHeaders(target, headers, login)).map(
+  const lines = Object.entries(requestHeaders(target, headers, login, client)).map(
     ([name, value]) => `${name}: ${String(value)}\r\n`,
   );
   node.write(`${method} ${pathname}${search} HTTP/1.1\r\n${lines.join('')}\r\n`);

@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders, IncomingMessage } from 'node:http';
+import type { Writable } from 'node:stream';
 import { pageTokenHeader } from '@quorate/contract';
 import type { Target } from '../../fleet/fleet.js';
 import { type Login, tokenOfPage, withoutLogin } from '../login.js';
@@ -25,16 +26,20 @@ const sandbox = {
  * The headers that a node gets. The supervisor has checked the page's origin, and sends the request
  * as a program, so the node does not have to know the page. A logged-in browser's request without
  * a token gets the supervisor's token, unless it goes to a joined member.
+ * @param client ends when the login does, if it has got that token
  */
 export function requestHeaders(
   { url, kind }: Target,
   headers: IncomingHttpHeaders,
   login: Login,
+  client: Writable,
 ): IncomingHttpHeaders {
   const kept = Object.entries(withoutLogin(headers)).filter(
     ([name]) => !pageHeaders.includes(name) && !name.startsWith('sec-fetch-'),
   );
-  const sent = tokenOfPage(headers) ?? (kind === 'joined' ? null : login.lentToken(headers));
+  // A long-polling session outlives its requests, so it could not be ended with the login.
+  const mayBorrow = kind !== 'joined' && !url.searchParams.has('transport', 'polling');
+  const sent = tokenOfPage(headers) ?? (mayBorrow ? login.lend(headers, client) : null);
   return {
     ...(sent !== null && { authorization: `Bearer ${sent}` }),
     ...Object.fromEntries(kept),

@@ -5,13 +5,19 @@ import { json } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
 import { maxBatchBytes } from '@quorate/contract';
 import { OriginGuard, toHttpError } from '@quorate/http';
+import { eventually } from '@quorate/test-kit';
 import Fastify from 'fastify';
 import { expect, it, onTestFinished } from 'vitest';
 import { Login } from '../login.js';
 import { proxyNodes } from './node-proxy.js';
 
 /** Starts the node and a proxy in front of it. Returns the proxy's port. */
-async function proxyFor(node: Server, protocol: string, host: string): Promise<number> {
+async function proxyFor(
+  node: Server,
+  protocol: string,
+  host: string,
+  login = new Login(null),
+): Promise<number> {
   await once(node.listen(0, host), 'listening');
   const url = new URL(`${protocol}://${host}:${(node.address() as AddressInfo).port}`);
   const app = Fastify({ forceCloseConnections: true });
@@ -25,7 +31,7 @@ async function proxyFor(node: Server, protocol: string, host: string): Promise<n
   });
   await proxyNodes(
     app,
-    { fleet: { targetOf: () => ({ url, kind: 'elsewhere' }) }, login: new Login(null) },
+    { fleet: { targetOf: () => ({ url, kind: 'elsewhere' }) }, login },
     new OriginGuard({ hosts: [], origins: [] }),
   );
   await app.listen({ port: 0, host: '127.0.0.1' });
@@ -73,3 +79,60 @@ it.each(['with its length', 'in chunks'])(
     expect(await Promise.all(wereWhole)).toEqual([false, false, true]);
   },
 );
+
+/** A proxy with a login, before a node that responds with the token that it gets, and never ends. */
+async function proxyWithLogin() {
+  const file = { token: 'old' };
+  const login = new Login(() => file.token);
+  const atNode: Socket[] = [];
+  const node = createServer((socket) => {
+    atNode.push(socket);
+    socket
+      .on('error', () => undefined)
+      .once('data', (head) => {
+        const token = /Bearer (\w+)/.exec(String(head))?.[1] ?? 'none';
+        socket.write(`HTTP/1.1 200 OK\r\n\r\ntoken ${token}`);
+      });
+  });
+  const port = await proxyFor(node, 'http', '127.0.0.1', login);
+  const secret = login.linkTo('').replace(/.*=/, '');
+  async function open(path: string, headers: string) {
+    const socket = connect(port, '127.0.0.1').setEncoding('utf8');
+    onTestFinished(() => void socket.destroy());
+    let received = '';
+    socket.on('data', (text: string) => (received += text));
+    socket.write(
+      `GET /nodes/n1${path} HTTP/1.1\r\nhost: localhost\r\n${headers}quorate-login: ${secret}\r\n\r\n`,
+    );
+    await eventually(() => expect(received).toContain('token '));
+    return { socket, received: () => received };
+  }
+  return { file, login, atNode, open };
+}
+
+it.each([
+  ['socket', 'connection: upgrade\r\nupgrade: websocket\r\n'],
+  ['streamed response', ''],
+])(
+  "a change of the server's token ends a %s that got it, but none with its own token",
+  async (_kind, headers) => {
+    const { file, login, atNode, open } = await proxyWithLogin();
+    const borrower = await open('/stream', headers);
+    const owner = await open('/stream', `${headers}authorization: Bearer own\r\n`);
+    expect(borrower.received()).toContain('token old');
+
+    file.token = 'new';
+    login.linkTo('');
+    await eventually(() =>
+      expect([borrower.socket.closed, atNode[0]!.closed]).toEqual([true, true]),
+    );
+    atNode[1]!.write('later');
+    await eventually(() => expect(owner.received()).toContain('later'));
+  },
+);
+
+it("a long-polling session, which would outlive its login, does not get the server's token", async () => {
+  const { open } = await proxyWithLogin();
+  const { received } = await open('/socket.io/?transport=websocket&transport=polling', '');
+  expect(received()).toContain('token none');
+});

@@ -52,7 +52,7 @@ it('`compare` names the replica that differs, and its advice saves that replicaâ
   expect(saved.all).toEqual(['lower', 'MiXed']);
 });
 
-it('`status` names the enabled features', async () => {
+it('`status` names the applicationâ€™s enabled features', async () => {
   const { quorate } = await mixedReleases();
   await eventually(async () => expect((await quorate('status')).output).toContain('nicknames'));
 });

@@ -82,6 +82,7 @@ async function mockCluster() {
       ...real,
       ...list,
       id,
+      features: [...real.features!, 'action:add', 'nicknames'],
       role: at === 0 ? 'leader' : 'follower',
       leader: { id: 'a', address: members[0]!.address, url: urls[0]! },
       peers: at === 0 ? others.map((one) => ({ ...peer, id: one.id, lastContactMs: 1 })) : [],
@@ -187,7 +188,7 @@ const checks: Record<string, () => Promise<void>> = {
       `c | learner | 11 | 102 | 101 | 43 | ${urls[2]} | 50% of 60 MiB`,
       '',
       '2 of 2 voters are available: the cluster tolerates 0 more failures.',
-      `Enabled features, which each release must have: ${statuses[0]!.features!.join(', ')}.`,
+      'Enabled features, which each release must have: nicknames.',
     ];
     const json = statuses.map((status, at) => {
       return { member: list.members[at], status, failureTolerance: 0 };

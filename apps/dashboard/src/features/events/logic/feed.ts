@@ -1,5 +1,6 @@
 import type { History } from '../../../history/history.js';
 import { type Timeline, timelineOf } from '../../../history/timeline/timeline.js';
+import { listsKnownFeatures } from './known-features.js';
 import { withLeaders } from './leader-lines.js';
 import type { FeedLine } from './line.js';
 import { memberLines } from './member-lines.js';
@@ -47,7 +48,7 @@ function clusterLines(history: History, until: number): FeedLine[] {
   if (known?.until === until) return known.lines;
   const entries = history.events
     .between(-Infinity, until)
-    .filter((entry) => !awaitsRejoin(entry, history));
+    .filter((entry) => !awaitsRejoin(entry, history) && !listsKnownFeatures(entry, history));
   const openedAt = history.span?.from ?? -Infinity;
   const lines = withLeaders(history, until, [
     ...processLines(timeline, until),

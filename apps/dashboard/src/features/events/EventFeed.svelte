@@ -16,6 +16,8 @@
 
   let height = $state(0);
   let hasAllWrites = $state(false);
+  /** The key of the line whose whole message is shown. */
+  let unfolded = $state<string | null>(null);
 
   const until = $derived(playhead.isLive ? Infinity : cluster.view.at);
   // A scoped token gets no trace, but the history still has what an earlier token has received.
@@ -26,6 +28,12 @@
   const shown = $derived(lines.filter((line) => hasAllWrites || !olderWrites.includes(line)));
   const openedAt = $derived(cluster.bounds.from);
   const second = (t: number) => clock(t).slice(0, 8);
+
+  /** The first sentence of a long message, or its first words if that sentence is long too. */
+  function gistOf(text: string): string {
+    const [first = text] = text.length > 120 ? text.split(/(?<=\.) /) : [];
+    return first.length > 160 ? `${first.slice(0, 120).replace(/ \S*$/, '')} …` : first;
+  }
 </script>
 
 <section class="card" aria-labelledby="events-title" bind:clientHeight={height}>
@@ -43,14 +51,26 @@
     {#each shown as line (line.key)}
       {const { kind, text, since, t, failover } = $derived(line)}
       <li data-event={kind}>
+        {const gist = $derived(kind === 'logged' ? gistOf(text) : text)}
+        {const isOpen = $derived(unfolded === line.key)}
         <p>
-          {text}
+          {isOpen ? text : gist}
+          {#if gist !== text}
+            <button
+              type="button"
+              class="button small"
+              aria-expanded={isOpen}
+              onclick={() => (unfolded = isOpen ? null : line.key)}
+            >
+              {isOpen ? 'Less' : 'More'}
+            </button>
+          {/if}
           {#if t - since >= 1_000}<span class="eyebrow">(first at {second(since)})</span>{/if}
           {#if failover && isRecorded(cluster.history, failover)}
             {const { name, run } = $derived(replayAction(cluster, router, failover))}
             <button
               type="button"
-              class="button replay"
+              class="button small"
               aria-label="{name} of term {failover.term}"
               onclick={run}
             >
@@ -102,7 +122,7 @@
     margin-block: -2px;
   }
 
-  .replay {
+  .small {
     padding-inline: var(--space-1);
   }
 

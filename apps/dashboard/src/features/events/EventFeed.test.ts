@@ -60,3 +60,23 @@ test.each([
   expect(shown).toBe(liveness);
   expect(history.viewAt(t - 1).nodes[0]).not.toMatchObject({ heardAt, liveness });
 });
+
+test('a long log message shows its first sentence, and the rest on request', async () => {
+  const advice = 'Stop this node, and empty its volume. '.repeat(5).trim();
+  const recorded = new Recorded()
+    .event('n1', -500, 'write-failed', { text: `n1.example is in another cluster. ${advice}` })
+    .event('n2', -400, 'write-failed', { text: 'The disk is full. Free some space' });
+  renderWith(servicesAt(recorded.history, now), EventFeed, {});
+  const [short, long] = screen.getAllByRole('listitem');
+  expect(short?.textContent).toContain('The disk is full. Free some space');
+  expect(long?.textContent).toMatch(/n1: n1.example is in another cluster\.\s+More/);
+  await fireEvent.click(screen.getByRole('button', { name: 'More', expanded: false }));
+  expect(long?.textContent).toContain(advice);
+});
+
+test('a log message of one long sentence shows its first words', () => {
+  const text = 'the volume was replaced, '.repeat(10);
+  const recorded = new Recorded().event('n1', -500, 'write-failed', { text });
+  renderWith(servicesAt(recorded.history, now), EventFeed, {});
+  expect(screen.getByRole('listitem').textContent).toMatch(/^n1: .{100,120} …\s+More/);
+});

@@ -5,7 +5,7 @@ import { beginsTerm, type NodeLog, termAt } from '../../../history/logs/node-log
 import { integer } from '../../../text/notation.js';
 import { oneLine, visible, visibleInQuotes } from '../../../text/visible.js';
 
-/** A `conflicting` entry differs from the leader's, and will be removed. No node has an `unwritten` one. */
+/** A `conflicting` entry differs from the leader's, and will be removed. The leader has no `unwritten` one yet. */
 export type LogCell =
   | 'applied'
   | 'committed'
@@ -18,7 +18,7 @@ export type LogCell =
 /**
  * What a node has at an index.
  * @param leader the leader's log; null while there is none
- * @param end the last index that any node has
+ * @param end the last index that this log has or lacks
  */
 export function cellOf(log: NodeLog, leader: NodeLog | null, end: number, index: number): LogCell {
   if (index > end) return 'unwritten';

@@ -10,6 +10,8 @@ export function member(id: string, role: Member['role'] = 'voter'): Member {
 
 export const three = ['n1', 'n2', 'n3'].map((id) => member(id));
 
+const startedAt = Date.now() - 192_000;
+
 export function process(id: string, changes: Partial<NodeProcess> = {}): NodeProcess {
   const at = number(id) - 1;
   return {
@@ -19,7 +21,7 @@ export function process(id: string, changes: Partial<NodeProcess> = {}): NodePro
     url: `http://127.0.0.1:${8000 + at}`,
     httpPort: 8000 + at,
     raftPort: 9000 + at,
-    startedAt: Date.now() - 192_000,
+    startedAt,
     restarts: 0,
     exitCode: null,
     exitSignal: null,

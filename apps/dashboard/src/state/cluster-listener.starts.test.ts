@@ -42,6 +42,9 @@ function openPage() {
     clock.now += ms;
     report(sockets[1]!, leader);
     report(sockets[2]!, status('n2'));
+    return textNow();
+  }
+  function textNow(): string {
     const { headline, reasons } = verdictSaid(listener.history.viewAt(clock.now));
     return [headline, ...reasons].join(' ');
   }
@@ -55,7 +58,7 @@ function openPage() {
     sendsGarbage: () => sockets.at(-1)!.emit('status', {}),
     disconnects: () => sockets.at(-1)!.emit('disconnect', 'transport close'),
   };
-  return { list, n3, textAfter, sockets };
+  return { list, n3, textAfter, textNow, report, clock, sockets };
 }
 
 const healthy = 'Healthy. n1 leads term 3. 3 of 3 voters are in contact; a write needs 2.';
@@ -118,4 +121,25 @@ test('a new member is dialled directly only if the dashboard server has not list
   const before = sockets.length;
   textAfter(1, withN4);
   expect(sockets.length).toBe(before + 1);
+});
+
+test('while a stopped cluster starts again, the status reports no lost quorum and no missing node', () => {
+  const { sockets, textNow, clock, report } = openPage();
+  const supervisor = sockets[0]!;
+  const listAll = (changes: Partial<NodeProcess>) =>
+    supervisor.emit('processes', { processes: three.map(({ id }) => process(id, changes)) });
+  report(sockets[1]!, leading());
+  listAll({ state: 'exited', exitCode: 0 });
+  supervisor.emit('disconnect', 'transport close');
+  expect(sockets, 'a stopped node is not dialled').toHaveLength(4);
+
+  clock.now += 5_000;
+  supervisor.emit('connect');
+  expect(textNow()).toMatch(/^Disconnected/);
+  listAll({ state: 'starting', startedAt: clock.now });
+  expect(textNow()).toMatch(/^The nodes are starting/);
+  listAll({ startedAt: clock.now });
+  sockets[5]!.emit('connect');
+  report(sockets[5]!, status('n2', { leader: null }));
+  expect(textNow()).toBe('Connecting… Waiting for n1 and n3 to respond.');
 });

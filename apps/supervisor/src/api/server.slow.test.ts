@@ -241,6 +241,17 @@ it('sends the complete list of processes on connect and after each change', asyn
   await eventually(() => expect(lists.at(-1)?.processes[0]?.exitSignal).toBe('SIGKILL'));
 });
 
+it('reports the last exits before it closes', async () => {
+  const { url, fleet, close } = await supervisor(2);
+  await startAll(fleet);
+  const { lists } = readerOf(url);
+  const states = () => lists.at(-1)?.processes.map(({ state }) => state);
+  await eventually(() => expect(states()).toEqual(['running', 'running']));
+  await fleet.close();
+  await close();
+  await eventually(() => expect(states()).toEqual(['exited', 'exited']));
+});
+
 it('sends earlier process states to a client that connects later', async () => {
   const { url, fleet } = await supervisor();
   await startAll(fleet);

@@ -75,11 +75,11 @@ test('the page connects to a member that was started elsewhere at its own addres
   expect(history.addresses).toContainEqual({ id: 'n9', url: 'http://127.0.0.1:8008' });
 });
 
-test('the page does not connect to a node whose process has ended, unless the supervisor is lost', () => {
+test('the page does not connect to a node whose process has ended, also while its supervisor is lost', () => {
   const history = observedHistory({ n2: { process: process('n2', killed) } });
   expect(history.addresses.map(({ id }) => id)).toEqual(['n1', 'n3']);
   history.take({ t: now, kind: 'supervisor', link: 'closed' });
-  expect(history.addresses.map(({ id }) => id)).toEqual(['n1', 'n2', 'n3']);
+  expect(history.addresses.map(({ id }) => id)).toEqual(['n1', 'n3']);
 });
 
 test('a node that neither the supervisor nor any member names is forgotten', () => {

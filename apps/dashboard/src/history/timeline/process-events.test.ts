@@ -42,7 +42,21 @@ test('an exit comes before the next start, also if it is reported after that sta
   list(story, 100, {});
   story.event('n1', 5_000, 'started');
   list(story, 5_040, { state: 'stopping' });
-  list(story, 5_040, { restarts: 1 });
+  list(story, 5_040, { restarts: 1, startedAt: story.t(4_500) });
   const { processEvents } = timelineOf(story.history);
   expect(processEvents.map(({ what }) => what)).toEqual(['started', 'stopped', 'started']);
+});
+
+test('a kill after a restart of the supervisor is not dated by that restart', () => {
+  const story = new Recorded();
+  list(story, 60_000, { state: 'exited', exitCode: 0 });
+  const startedAt = story.t(63_000);
+  list(story, 63_000, { state: 'starting', startedAt });
+  story.event('n1', 63_500, 'started');
+  list(story, 64_000, { startedAt });
+  list(story, 80_000, { ...killed, startedAt });
+  expect(timelineOf(story.history).processEvents.at(-1)).toMatchObject({
+    what: 'killed',
+    t: story.t(80_000),
+  });
 });

@@ -52,7 +52,8 @@ function seenBySupervisor(history: Received, events: readonly ReportedEvent[]): 
       const earlier = before.get(process.id);
       before.set(process.id, process);
       const earlierRanAt = runningAt.get(process.id) ?? Infinity;
-      if (earlier?.restarts !== process.restarts) runningAt.delete(process.id);
+      // Each supervisor counts the restarts from 0, so that number does not identify a process.
+      if (earlier?.startedAt !== process.startedAt) runningAt.delete(process.id);
       if (process.state === 'running' && !runningAt.has(process.id)) runningAt.set(process.id, t);
       // The start is dated by the first list with the process, because a node takes part in Raft before it serves.
       if (process.state === 'starting' && earlier?.state !== 'starting') {

@@ -88,6 +88,16 @@ test.each(['sendsGarbage', 'disconnects'] as const)(
   },
 );
 
+test('the status does not change with each attempt at a node that rejects its sockets', () => {
+  const { n3, textAfter } = openPage();
+  n3.connects();
+  n3.disconnects();
+  n3.connects();
+  expect(textAfter(0)).toBe(unheard);
+  n3.reports();
+  expect(textAfter(0)).toBe(healthy);
+});
+
 test.each([
   ['Start', killed],
   ['Restart', { state: 'stopping' }],

@@ -133,6 +133,24 @@ test("a disconnect is reported with the node's reason for rejecting the connecti
   expect(onLink.mock.lastCall?.[1]).toMatch(/ping timeout$/);
 });
 
+test('a node that is full is asked less and less often', async () => {
+  vi.stubGlobal('fetch', () => Promise.resolve(new Response()));
+  const events = new EventEmitter();
+  const connect = vi.fn(() => {
+    events.emit('connect');
+    events.emit('refused', { event: 'connect', error: { message: '100 are open.' } });
+    events.emit('disconnect', 'transport close');
+  });
+  vi.spyOn(realBackend, 'socket').mockReturnValue(
+    Object.assign(events, { connect, close: vi.fn() }),
+  );
+  stream = openStream('http://localhost', '/', () => undefined);
+  await vi.advanceTimersByTimeAsync(2_000);
+  connect.mockClear();
+  await vi.advanceTimersByTimeAsync(8_000);
+  expect(connect).toHaveBeenCalledTimes(10);
+});
+
 test.each([
   ['a 401 of a proxy asks for a login', 401, 'login'],
   ['a 403 of a proxy asks for a login', 403, 'login'],

@@ -2,9 +2,11 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { type Client, connect } from '@quorate/client';
+import type { SnapshotTaken } from '@quorate/contract';
 import { Program, samplesOf, temporaryFolder } from '@quorate/test-kit';
 import { Cluster } from '@quorate/test-kit/clusters/cluster';
 import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
+import { success } from '@quorate/test-kit/clusters/http-assertions';
 import { NodeProcess } from '@quorate/test-kit/clusters/node-process';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { execute } from '../src/program.js';
@@ -57,7 +59,6 @@ it("the manual's commands find and undo a wrong bulk write", async () => {
     ['1204', (await db.set('prices/tea', '0.00')).index],
     ['1231', (await db.set('prices/undefined', '0')).index],
     ['1260', (await db.remove('prices/milk')).index],
-    ['1180', 1],
   ]);
   const local = (text: string) =>
     text
@@ -90,7 +91,7 @@ it('`history` cuts a long value, and has it whole with --json', async () => {
   const bytes = Buffer.alloc(300, 255);
   for (const value of [bytes, 'two\nlines', 'now']) await db.set('shown', value);
   expect((await quorate('history shown --limit 2')).output).toMatch(
-    /\t"two\\nlines"\n.*\tbase64:\/{100}\S+\nOlder changes are not shown\. .*\n$/,
+    /\t"two\\nlines"\n.*\tbase64:\/{100}\S+\nOlder changes are not shown\.\n$/,
   );
   const lines = (await quorate('history shown --json')).output.trim().split('\n');
   expect(lines.map((line): unknown => JSON.parse(line))).toMatchObject([
@@ -146,6 +147,20 @@ it('an undo changes nothing if a later page no longer has the range', async () =
   const { code, errors } = await quorateAt(`http://${address}`, args);
   expect([code, errors]).toEqual([1, expect.stringMatching(/Nothing was changed.*--url.*backup/)]);
   expect(new Set(Object.values(await valuesUnder('lost/')))).toEqual(new Set(['bad']));
+});
+
+it('after a restart, `history` says where the history begins, and where else to look', async () => {
+  await using cluster = await Cluster.start(HostedNode, 1);
+  const node = cluster.nodes[0]!;
+  await quorate('set early 1', node.url);
+  const { index } = await success<SnapshotTaken>(node.fetch('/snapshot', { method: 'POST' }));
+  await node.stop();
+  await node.start();
+  await quorate('set other 1', node.url);
+  expect((await quorate('history early', node.url)).output).toBe(
+    'No change of the key "early" is in the history. For a prefix, add --prefix. ' +
+      `The history of n1 begins at entry ${index + 1}. For earlier changes, try the other members with --url, or a backup.\n`,
+  );
 });
 
 it('the commands explain a node without a history', async () => {

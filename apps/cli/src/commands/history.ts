@@ -20,13 +20,11 @@ export async function history(
     if (lines.length > 0) await context.print(`${lines.join('\n')}\n`);
     if (!isLast && left > 0) continue;
     if (isEmpty && prefix) rejectWildcard(key);
-    const found = isEmpty
-      ? `${noChangeOf(key, prefix)} `
-      : isLast
-        ? ''
-        : 'Older changes are not shown. ';
-    const end = `The history of ${nodeId} begins at entry ${completeFrom}.`;
-    return show(context, { nodeId, completeFrom, more: !isLast }, found + end);
+    const notes = [
+      ...(isEmpty ? [noChangeOf(key, prefix, 'the history')] : []),
+      isLast ? reachOf(page) : 'Older changes are not shown.',
+    ];
+    return show(context, { nodeId, completeFrom, more: !isLast }, notes.join(' '));
   }
 }
 
@@ -52,10 +50,17 @@ export async function* historyPages(
   }
 }
 
-export function noChangeOf(key: string, isPrefix: true | undefined): string {
+export function noChangeOf(key: string, isPrefix: true | undefined, place: string): string {
   return isPrefix
-    ? `No key that begins with ${quotedStart(key)} has changed.`
-    : `The key ${quotedStart(key)} has not changed. For a prefix, add --prefix.`;
+    ? `No change of a key that begins with ${quotedStart(key)} is in ${place}.`
+    : `No change of the key ${quotedStart(key)} is in ${place}. For a prefix, add --prefix.`;
+}
+
+/** Says where the history begins, and where to look for what is missing. */
+export function reachOf({ nodeId, completeFrom }: HistoryResult): string {
+  const start = `The history of ${nodeId} begins at entry ${completeFrom}.`;
+  if (completeFrom === 1) return start;
+  return `${start} For earlier changes, try the other members with --url, or a backup.`;
 }
 
 function changeLine({ index, time, type, key, former }: HistoryItem): string {

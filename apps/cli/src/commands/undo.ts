@@ -10,7 +10,7 @@ import { stopSignals } from '../stop-signals.js';
 import { type Applied, applyUndo } from '../undo/apply.js';
 import { type Plan, planUndo } from '../undo/plan.js';
 import { printKeys, summaryOf } from '../undo/report.js';
-import { historyPages, noChangeOf } from './history.js';
+import { historyPages, noChangeOf, reachOf } from './history.js';
 import { rejectEmptyPrefix, rejectWildcard } from './literal-prefix.js';
 
 export interface UndoOptions {
@@ -32,12 +32,12 @@ export async function undo(
 ): Promise<void> {
   checkRange(key, options);
   context.progress('reading the history');
-  const changes = await changesSince(context, key, options);
+  const { changes, reach } = await changesSince(context, key, options);
   const { from, to = changes[0]?.index ?? from } = options;
   if (changes.every(({ index }) => index > to)) {
     if (options.prefix) rejectWildcard(key);
-    const range = options.to === undefined ? `since ${from}` : `${from} to ${to}`;
-    const message = `The entries ${range} have nothing to undo. ${noChangeOf(key, options.prefix)}`;
+    const range = `the entries ${options.to === undefined ? `since ${from}` : `${from} to ${to}`}`;
+    const message = `There is nothing to undo. ${noChangeOf(key, options.prefix, range)}`;
     throw new CommandError(exitCodes.notFound, message);
   }
   const plan = await planUndo(context.client, changes, to);
@@ -47,9 +47,9 @@ export async function undo(
   const words = args.toSpliced(args.indexOf('--dry-run'), 1, ...completion);
   const command = ['quorate', ...words.map(shellWord)].join(' ');
   const { counts, text } = summaryOf(plan, plan.steps, true);
-  const advice = `Nothing was written. To undo, run:\n${command}`;
+  const advice = `${reach}\nNothing was written. To undo, run:\n${command}`;
   await printKeys(context, plan.steps, plan.skipped);
-  await show(context, { ...counts, from, to, command }, `${text} ${advice}`);
+  await show(context, { ...counts, from, to, command }, `${text}\n${advice}`);
 }
 
 function checkRange(key: string, { prefix, from, to, dryRun }: UndoOptions): void {
@@ -67,10 +67,12 @@ function checkRange(key: string, { prefix, from, to, dryRun }: UndoOptions): voi
 /** All changes from `from` up to a linearizable read. The undo's own writes would push them out. */
 async function changesSince(context: Context, key: string, { prefix, from, to }: UndoOptions) {
   const changes: HistoryItem[] = [];
+  let reach = '';
   for await (const page of historyPages(context, key, prefix, { from })) {
-    const { items, completeFrom, appliedIndex, nodeId } = page;
+    const { items, completeFrom, appliedIndex } = page;
+    reach = reachOf(page);
     if (completeFrom > from) {
-      const message = `The history of ${nodeId} begins at entry ${completeFrom}, so it cannot undo entry ${from}. Nothing was changed. Each member has its own history, so try the others with --url. Otherwise restore the keys from a backup: quorate export PREFIX --from BACKUP.`;
+      const message = `Entry ${from} is no longer in the history. Nothing was changed. ${reach} To read keys from a backup: quorate export PREFIX --from BACKUP`;
       throw new CommandError(exitCodes.failed, message);
     }
     if ((to ?? from) > appliedIndex) {
@@ -79,7 +81,7 @@ async function changesSince(context: Context, key: string, { prefix, from, to }:
     }
     changes.push(...items);
   }
-  return changes;
+  return { changes, reach };
 }
 
 async function write(context: Context, plan: Plan, file: string): Promise<void> {
@@ -104,7 +106,7 @@ async function write(context: Context, plan: Plan, file: string): Promise<void> 
     if (unfinished === 0) throw error;
   });
   if (unfinished > 0) {
-    const message = `The undo has not finished for ${keyCount(unfinished)}, which the output marks with restore or remove. Run it again while the history reaches its range.${advice}\n${why}`;
+    const message = `The undo has not finished for ${keyCount(unfinished)}, which the output marks with restore or remove. Some of them may be done. Run it again while the history reaches its range.${advice}\n${why}`;
     throw new CommandError(exitCodes.unknownOutcome, message, { cause: applied.cause });
   }
   if (counts.skipped + counts.addOnKeys > 0) throw new CommandError(exitCodes.conditionFailed, '');
@@ -116,7 +118,7 @@ async function saveRest(context: Context, { unfinished }: Applied, file: string)
   if (lines === '') return '';
   try {
     await writeFile(file, lines, { flag: 'wx', mode: 0o600, flush: true });
-    return ` Their former values are saved as an export. To preview it, run: quorate import ${shellWord(resolve(file))} --dry-run`;
+    return ` Their former values are saved as an export. Unlike an undo, its import overwrites later changes, so preview it: quorate import ${shellWord(resolve(file))} --dry-run`;
   } catch (error) {
     context.printError(lines);
     return ` Their former values could not be saved (${messageOf(error)}), so they are printed above, as an export.`;

@@ -71,7 +71,7 @@ class Run {
   }
 
   get completeFrom(): number {
-    return this.store.machine.history.completeFrom(this.store.index);
+    return this.store.machine.history.completeFrom(this.#snapshot.index);
   }
 
   /** Reads in small pages, which also end when they have searched a few changes. */

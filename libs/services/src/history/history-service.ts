@@ -11,7 +11,7 @@ import type { RequestContext } from '../requests/request-context.js';
 /** Reads the node's history of keys. */
 export class HistoryService {
   constructor(
-    private readonly node: Pick<RaftNode<unknown>, 'marks' | 'status'>,
+    private readonly node: Pick<RaftNode<unknown>, 'status'>,
     private readonly kv: Pick<KvService, 'scan'>,
     private readonly history: KeyHistory,
   ) {}
@@ -26,8 +26,8 @@ export class HistoryService {
     // A node that is behind the cursor would leave out the changes that it has not applied yet.
     const minIndex = Math.max(query.minIndex ?? 0, after?.index ?? 0);
     return this.kv.scan({ ...query, minIndex }, () => {
-      const appliedIndex = this.node.marks.applied;
-      const completeFrom = this.history.completeFrom(appliedIndex);
+      const { id, appliedIndex, snapshotIndex } = this.node.status;
+      const completeFrom = this.history.completeFrom(snapshotIndex);
       const range = { selected, from: Math.max(from, completeFrom), after, limit };
       const { items, next } = findChanges(this.history, range);
       return kept(memory, {
@@ -35,7 +35,7 @@ export class HistoryService {
         next: next && `${next.index}.${next.position}`,
         completeFrom,
         appliedIndex,
-        nodeId: this.node.status.id,
+        nodeId: id,
       });
     });
   }

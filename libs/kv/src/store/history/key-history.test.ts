@@ -4,7 +4,7 @@ import { TimedStore } from '../test/timed-store.js';
 import type { ChangePlace } from './change-block.js';
 import { type ChangeRange, findChanges } from './find-changes.js';
 
-const completeFrom = ({ machine, index }: TimedStore) => machine.history.completeFrom(index);
+const completeFrom = ({ machine }: TimedStore) => machine.history.completeFrom(0);
 
 function pageOf(store: TimedStore, range: Partial<ChangeRange> = {}) {
   const all = { selected: { prefix: '' }, from: completeFrom(store), after: null, limit: 1000 };

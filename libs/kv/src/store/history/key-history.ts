@@ -15,8 +15,9 @@ export class KeyHistory {
   clock: () => number | null = () => null;
   #blocks: ChangeBlock[] = [];
   #bytes = 0;
-  /** All changes after this index are kept. null after a snapshot, whose index is not known here. */
-  #floor: number | null = 0;
+  /** All changes after this index were recorded. The store does not know a snapshot's index. */
+  #start = 0;
+  #lastDropped = 0;
   #index = 0;
   #position = 0;
   #time: number | null = null;
@@ -26,9 +27,13 @@ export class KeyHistory {
     return this.#blocks;
   }
 
-  /** The lowest index from which on all changes are kept. */
-  completeFrom(appliedIndex: number): number {
-    return (this.#floor ?? appliedIndex) + 1;
+  /**
+   * The lowest index from which on all changes are kept.
+   * @param snapshotIndex of the node's latest snapshot, which is at least that of the restored one
+   */
+  completeFrom(snapshotIndex: number): number {
+    this.#start = Math.min(this.#start, snapshotIndex);
+    return Math.max(this.#start, this.#lastDropped) + 1;
   }
 
   /** Names the entry to which the next changes belong. Each command of an entry may call this. */
@@ -41,15 +46,16 @@ export class KeyHistory {
     const index = this.#index;
     const position = this.#position++;
     if (position === 0) this.#time = this.clock();
-    this.#floor ??= index - 1;
-    if (this.#floor === index) return;
+    this.#start = Math.min(this.#start, index - 1);
+    if (this.#lastDropped === index) return;
     const head = { index, position, time: this.#time, type, ttlMs, lease };
     this.#blockWithSpace(changeBytes(former))?.append(head, former);
   }
 
   /** A snapshot has replaced the store. */
   clear(): void {
-    this.#dropAll(null);
+    this.#dropAll();
+    this.#start = Infinity;
   }
 
   /** Drops the oldest entries as needed. Returns null if the present entry does not fit at all. */
@@ -61,11 +67,12 @@ export class KeyHistory {
     while (this.#bytes + size > this.maxBytes) {
       dropped = this.#blocks.shift();
       if (dropped === undefined || dropped.lastIndex === this.#index) {
-        this.#dropAll(this.#index);
+        this.#dropAll();
+        this.#lastDropped = this.#index;
         return null;
       }
       this.#bytes -= dropped.buffer.length;
-      this.#floor = dropped.lastIndex;
+      this.#lastDropped = dropped.lastIndex;
     }
     // Reusing the buffer keeps a full history from leaving garbage outside of the heap.
     const buffer = dropped?.buffer.length === size ? dropped.buffer : Buffer.alloc(size);
@@ -75,9 +82,8 @@ export class KeyHistory {
     return block;
   }
 
-  #dropAll(floor: number | null): void {
+  #dropAll(): void {
     this.#blocks = [];
     this.#bytes = 0;
-    this.#floor = floor;
   }
 }

@@ -48,8 +48,9 @@ export async function history({ dir, rounds, progress }: Run): Promise<Row[]> {
   // The smallest changes are the most numerous, so they take longest to search.
   progress('a search for one key in a full history');
   const start = await lastIndex();
-  while ((await db.history(keyOf(0), { limit: 1 })).completeFrom <= start)
+  while ((await db.history(keyOf(0), { limit: 1 })).completeFrom <= start) {
     await setEach(db, keys, '');
+  }
   for (let round = 0; round < rounds; round++) {
     await cluster.longestPause();
     times.searches.push(await timed(() => db.history(keyOf(keys))));

@@ -9,7 +9,10 @@ export interface Applied {
   readonly done: Step[];
   /** Their keys have changed since the plan was made. */
   readonly overtaken: Step[];
-  /** They have failed, or were not tried. After an error with the outcome `unknown`, some may be applied. */
+  /**
+   * They have failed, or were not tried. After an error with the outcome `unknown`, some may be
+   * applied.
+   */
   readonly unfinished: Step[];
   /** The latest error. */
   cause?: unknown;

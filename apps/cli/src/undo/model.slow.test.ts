@@ -8,7 +8,8 @@ import { expect, it, vi } from 'vitest';
 import { applyUndo } from './apply.js';
 import { planUndo } from './plan.js';
 
-// The model is a Map of each key's versions. It sees the keys after each entry, and never the history.
+// The model is a Map of each key's versions. It sees the keys after each entry, and never the
+// history.
 
 const keys = ['a/1', 'a/2', 'a/3', 'a/4', 'a/é', 'a/\u{1f600}', 'b/1', 'b/2'];
 const random = seededRandom();

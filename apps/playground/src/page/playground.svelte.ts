@@ -131,7 +131,10 @@ export class Playground implements Embedding {
     void this.openLesson(id);
   }
 
-  /** Opens a lesson at the stop of a step. With any other id, the run that the visitor has left returns. */
+  /**
+   * Opens a lesson at the stop of a step. With any other id, the run that the visitor has left
+   * returns.
+   */
   async openLesson(id: string | null, step?: number): Promise<void> {
     // The lesson takes the link's place in the address.
     this.#keepChange();

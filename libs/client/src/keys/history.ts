@@ -55,7 +55,8 @@ export async function readHistory(
     return page;
   };
   let page = await read(options.after, true);
-  // The changes are those up to the first page's index, and only the last page knows where they end.
+  // The changes are those up to the first page's index, and only the last page knows where they
+  // end.
   const { appliedIndex } = page;
   while (page.next !== null && items.length < limit) page = await read(page.next, false);
   return { ...page, items, appliedIndex };

@@ -209,8 +209,8 @@ export class Store {
     // A deadline that has passed is already gone.
     const isKept = record !== undefined && outcome !== 'expire' && !this.#expires(key);
     const former = isKept ? record : sortKeyOf(key);
-    if (typeof outcome === 'object')
-      this.history.add(record ? 'overwrite' : 'create', outcome, former);
+    const write = record === undefined ? 'create' : 'overwrite';
+    if (typeof outcome === 'object') this.history.add(write, outcome, former);
     else if (record !== undefined) this.history.add(outcome, {}, former);
   }
 

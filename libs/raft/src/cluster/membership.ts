@@ -13,7 +13,10 @@ import type { CallOptions, Clock } from '../driver/options.js';
 import { checkAddress, checkId, checkUnique } from '../driver/settings.js';
 import { callOptions } from '../driver/validate-options.js';
 
-/** How long a change waits for a removed member to learn of its return, and the time between two probes. */
+/**
+ * How long a change waits for a removed member to learn of its return, and the time between two
+ * probes.
+ */
 const adoption = { limitMs: 2000, probeMs: 10 };
 
 /** A member to add. The node itself reports its incarnation and attributes. */
@@ -96,8 +99,8 @@ export class Membership {
    * server that is added and promoted in one change may vote before it has caught up. If the new majority needs it,
    * the change waits until it has.
    * @throws RaftError `configuration-changed` (see `expectedIndex`), `unknown-member`, `last-voter`, `address-in-use`,
-   * `peer-unreachable`, `invalid-argument`: nothing was changed; `deadline` and the errors of `add`: their `outcome` says whether
-   * the change may have happened
+   * `peer-unreachable`, `invalid-argument`: nothing was changed; `deadline` and the errors of
+   * `add`: their `outcome` says whether the change may have happened
    */
   async change(
     changes: MembershipChanges,
@@ -116,11 +119,12 @@ export class Membership {
   /**
    * Adds a learner, which becomes a voter automatically when it has caught up. If the member exists, changes its
    * address. The node at the address is probed first. A member that returns with an emptied volume starts again as a
-   * learner. If nothing has to change, the call resolves with the current configuration. It resolves only when the
-   * node has joined this cluster. The node then accepts calls, unless it was removed before and needs over two seconds to catch up.
-   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`, `older-member`; `not-bootstrapped`
-   * if this node belongs to no cluster, but the peer could be added to one. With the outcome `unknown`, the cluster may list a
-   * node that has not joined it.
+   * learner. If nothing has to change, the call resolves with the current configuration. It
+   * resolves only when the node has joined this cluster. The node then accepts calls, unless it was
+   * removed before and needs over two seconds to catch up.
+   * @throws RaftError `peer-unreachable`, `peer-mismatch`, `cluster-mismatch`, `address-in-use`,
+   * `older-member`; `not-bootstrapped` if this node belongs to no cluster, but the peer could be
+   * added to one. With the outcome `unknown`, the cluster may list a node that has not joined it.
    */
   add(member: NewMember, options: ChangeOptions = {}): Promise<MembershipChanged> {
     return this.change({ add: [member] }, options);
@@ -215,8 +219,9 @@ export class Membership {
   }
 
   /**
-   * Waits until a new member belongs to this cluster. From then on, its calls wait for the log instead of failing.
-   * The first probe has reserved nothing, so another cluster may have taken the node since.
+   * Waits until a new member belongs to this cluster. From then on, its calls wait for the log
+   * instead of failing. The first probe has reserved nothing, so another cluster may have taken the
+   * node since.
    */
   private async untilJoined(member: NewMember, terms: CallTerms): Promise<void> {
     const { clock, identity } = this;

@@ -80,7 +80,9 @@ it.each(['with its length', 'in chunks'])(
   },
 );
 
-/** A proxy with a login, before a node that responds with the token that it gets, and never ends. */
+/**
+ * A proxy with a login, before a node that responds with the token that it gets, and never ends.
+ */
 async function proxyWithLogin() {
   const file = { token: 'old' };
   const login = new Login(() => file.token);

@@ -5,7 +5,10 @@ import { beginsTerm, type NodeLog, termAt } from '../../../history/logs/node-log
 import { integer } from '../../../text/notation.js';
 import { oneLine, visible, visibleInQuotes } from '../../../text/visible.js';
 
-/** A `conflicting` entry differs from the leader's, and will be removed. The leader has no `unwritten` one yet. */
+/**
+ * A `conflicting` entry differs from the leader's, and will be removed. The leader has no
+ * `unwritten` one yet.
+ */
 export type LogCell =
   | 'applied'
   | 'committed'

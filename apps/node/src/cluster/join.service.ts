@@ -39,7 +39,7 @@ export class JoinService {
       if (!(cause instanceof RaftError)) throw cause;
       // A part of the request is applied, whatever the outcome of the rest.
       const { status, body } = raftHttpError(cause);
-      const message = `${own.id} has bootstrapped a cluster. The next step, adding ${id}, has failed: ${body.message}`;
+      const message = `${own.id} has bootstrapped a cluster, which remains. The next step, adding ${id}, has failed: ${body.message}`;
       throw new HttpError(status, { ...body, message, outcome: 'unknown' }, { cause });
     }
   }

@@ -267,6 +267,7 @@ describe('adding a member', () => {
     await expect(foreign).rejects.toMatchObject({ code: 'cluster-mismatch' });
     await expect(foreign).rejects.toThrow(stranger.node.status.clusterId ?? '');
     await expect(foreign).rejects.toThrow(first.node.status.clusterId ?? '');
+    await expect(foreign).rejects.toThrow(/first remove other there.*empty its volume/);
     await expect(foreign).rejects.toThrow('empty its volume, start it without bootstrapping');
 
     await expect(membership.add({ id: 'n 2', address: 'n2:1' })).rejects.toThrow('id must be');

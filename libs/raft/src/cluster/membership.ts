@@ -260,7 +260,7 @@ export class Membership {
       const remedy =
         clusterId === null
           ? `and ${self} to none. To add ${self} to that cluster, send the request to ${id} and name ${self}.`
-          : `not to ${clusterId}. ${howToMove(id, clusterId)}. Its data is lost. If its current cluster has other members, remove it there first.`;
+          : `not to ${clusterId}. If you want to keep that cluster, add this cluster's nodes there instead, with empty volumes. Otherwise, if it has other members, first remove ${id} there. ${howToMove(id, clusterId)}.`;
       const message = `${id} at ${address} belongs to the cluster ${peer.clusterId}, ${remedy}`;
       throw refusal('cluster-mismatch', message);
     }

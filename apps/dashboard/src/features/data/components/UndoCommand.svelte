@@ -22,7 +22,8 @@
 <section aria-label="Undo command">
   {#if command}
     <p class="note">
-      Undoes these changes. For a preview, add <code>--dry-run</code> after <code>undo</code>.
+      Undoes only the selected entries. A large write has several, which can be on older pages. For
+      a preview, add <code>--dry-run</code> after <code>undo</code>.
       {#if access.role !== null}Set QUORATE_TOKEN first.{/if}
     </p>
     <pre>{command}</pre>

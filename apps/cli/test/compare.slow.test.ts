@@ -52,12 +52,47 @@ it('`compare` names the replica that differs, and its advice saves that replicaâ
   expect(saved.all).toEqual(['lower', 'MiXed']);
 });
 
+/** Counts its snapshots, and does not finish one while it is held. */
+class Held extends Texts {
+  isHeld = false;
+  snapshots = 0;
+
+  override *snapshot(): Generator<Uint8Array> {
+    this.snapshots++;
+    while (this.isHeld) yield new Uint8Array();
+    yield* super.snapshot();
+  }
+}
+
+it('`compare` waits for a busy member until its timeout, and does not succeed without it', async () => {
+  const [free, busy] = [new Held(), new Held(() => 'wrong')];
+  const machines: Record<string, Texts> = { n1: free, n2: busy, n3: new Texts() };
+  const { urls, quorate, add, close } = await startCustomCluster((id) => machines[id]!);
+  onTestFinished(close);
+  const { index } = await add('right');
+  busy.isHeld = true;
+  const holding = fetch(`${urls[1]}/hash?index=${index}`);
+  await until('n2 reads its state', () => busy.snapshots > 0);
+  expect(await quorateAt(urls[0]!, ['compare', '--timeout=5s'])).toMatchObject({
+    code: 1,
+    output: containing('n1, n3 agree.'),
+    errors: containing('n2 was not compared: It was busy'),
+  });
+
+  free.snapshots = 0;
+  const comparing = quorate('compare');
+  await until('the usual attempts are used up', () => free.snapshots > 6);
+  busy.isHeld = false;
+  await success(holding);
+  expect(await comparing).toMatchObject({ code: 1, output: containing('another on n2.') });
+}, 300_000);
+
 it('`status` names the applicationâ€™s enabled features', async () => {
   const { quorate } = await mixedReleases();
   await eventually(async () => expect((await quorate('status')).output).toContain('nicknames'));
 });
 
-it('`compare` finds the store equal beside the previous release and under load, and names each member that it leaves out', async () => {
+it('`compare` finds the store equal beside the previous release and under load, and fails if a member is down', async () => {
   await using cluster = await Cluster.prepare(NodeProcess, 3);
   const [n1, n2, n3] = cluster.nodes as [NodeProcess, NodeProcess, NodeProcess];
   const current = n3.program;
@@ -89,14 +124,14 @@ it('`compare` finds the store equal beside the previous release and under load, 
 
   await n3.stop();
   expect(await quorateAt(n1.url, ['compare'])).toMatchObject({
-    code: 0,
-    output: containing('is equal on n1, n2.'),
+    code: 1,
+    output: expect.stringMatching(/Not all members could be compared.* n1, n2 agree/) as string,
     errors: containing('n3 was not compared: No response'),
   });
   await n2.stop();
   expect(await quorateAt(n1.url, ['compare'])).toMatchObject({
     code: 1,
-    output: containing('Too few members could be compared.'),
+    output: containing('Not all members could be compared.\n'),
     errors: containing('n2 was not compared: No response'),
   });
 }, 300_000);

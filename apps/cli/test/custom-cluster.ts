@@ -16,7 +16,7 @@ export class Texts {
     this.all.push(this.stored(Buffer.from(data).toString()));
   }
 
-  snapshot(): Uint8Array[] {
+  snapshot(): Iterable<Uint8Array> {
     return this.all.map((text) => Buffer.from(text));
   }
 

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { type ComparedMember, compareReplicas, comparisonSummary } from './comparison.js';
 import type { StateHash } from './state-hash.js';
 
@@ -21,7 +21,8 @@ const failing = (id: string, error: Error) => ({
   ...member(id, ''),
   hashAt: () => Promise.reject(error),
 });
-const compare = (...members: ComparedMember[]) => compareReplicas(members, () => Promise.resolve());
+const noPause = () => Promise.resolve();
+const compare = (...members: ComparedMember[]) => compareReplicas(members, noPause);
 
 test('a difference names the members of each state, the largest group first', async () => {
   const result = await compare(member('n1', 'a'), member('n2', 'b'), member('n3', 'b'));
@@ -65,13 +66,45 @@ test('the attempt that has compared the most members counts', async () => {
   });
 });
 
-test.each([
-  [Object.assign(new Error('No route.'), { code: 'not-found' }), 'Upgrade it'],
-  [new Error('No response.'), 'No response.'],
-])('a member that fails with %s is left out, with the reason', async (error, reason) => {
-  const result = await compare(member('n1', 'a'), member('n2', 'a'), failing('n3', error));
-  expect(comparisonSummary(result)).toBe('The state at index 10 is equal on n1, n2.');
-  expect(result.members[2]).toEqual({ id: 'n3', error: expect.stringContaining(reason) as string });
+test('a member that fails makes the result inconclusive, which still says who agrees', async () => {
+  const down = failing('n3', new Error('No response.'));
+  const result = await compare(member('n1', 'a'), member('n2', 'a'), down);
+  expect(result.verdict).toBe('inconclusive');
+  expect(comparisonSummary(result)).toBe(
+    'Not all members could be compared. At index 10, n1, n2 agree.',
+  );
+  expect(result.members[2]).toEqual({ id: 'n3', error: 'No response.' });
+});
+
+test.each<Miss>(['behind', 'busy'])(
+  'a member that is %s is awaited for as long as the caller allows',
+  async (miss) => {
+    const verdictAfter = async (most: number) => {
+      const members = [member('n1', 'a'), member('n2', 'a'), member('n3', 'b', always(miss))];
+      return (await compareReplicas(members, noPause, (attempts) => attempts < most)).verdict;
+    };
+    expect(await verdictAfter(100)).toBe('inconclusive');
+    expect(await verdictAfter(101)).toBe('different');
+  },
+);
+
+test('a long replay does not make the other members hash their states again and again', async () => {
+  const ready = member('n1', 'a');
+  const hashAt = vi.spyOn(ready, 'hashAt');
+  let pauses = 0;
+  const replaying: ComparedMember = {
+    id: 'n2',
+    appliedIndex: () => Promise.resolve(pauses < 50 ? 5 : 10),
+    hashAt: (index) => member('n2', 'a', pauses < 50 ? ['behind'] : []).hashAt(index),
+  };
+  const pause = () => Promise.resolve(void pauses++);
+  const result = await compareReplicas([ready, replaying], pause, () => true);
+  expect(result.verdict).toBe('equal');
+  expect(hashAt).toHaveBeenCalledTimes(7);
+});
+
+test('a node that has no members yet is not called equal', async () => {
+  expect((await compare()).verdict).toBe('inconclusive');
 });
 
 test('a node that responds for two members is not compared with itself', async () => {

@@ -15,15 +15,17 @@ export type MemberHash = { readonly id: string } & (
 );
 
 export interface Comparison {
-  /** `inconclusive` if fewer than two members were compared, unless the cluster has only one. */
+  /** `inconclusive` if no difference was found, but a member was not compared. */
   readonly verdict: 'equal' | 'different' | 'inconclusive';
   /** The log index after which the states were hashed. */
   readonly index: number;
   readonly members: readonly MemberHash[];
 }
 
-/** For each attempt, how long the load is measured. The later pauses also let a snapshot end. */
-const measureMs = [100, 200, 400, 800, 1600, 1600];
+/** How long the load is measured before an attempt. The pause doubles up to the longest. */
+const measureMs = { first: 100, longest: 1600 };
+/** These attempts pause for about five seconds in all, so that a small snapshot can end. */
+const usualAttempts = 6;
 
 const misses: Record<NonNullable<StateHash['miss']>, string> = {
   passed: 'It had passed the index before the request arrived. Try again.',
@@ -35,10 +37,12 @@ const misses: Record<NonNullable<StateHash['miss']>, string> = {
  * Compares the states of all members at one log index. No log entry marks that index, so it is
  * chosen ahead of all members, as far as they have advanced during a short pause. The attempt is
  * repeated if a member misses the index. The result is the attempt that compared the most members.
+ * @param mayRetry is asked after each attempt in which a member was behind or busy
  */
 export async function compareReplicas(
   members: readonly ComparedMember[],
   sleep: (ms: number) => Promise<void>,
+  mayRetry = (attempts: number) => attempts < usualAttempts,
 ): Promise<Comparison> {
   const errors = new Map<string, string>();
   /** A member whose call has failed gets no further call, because each one could time out. */
@@ -49,20 +53,23 @@ export async function compareReplicas(
       asking.map((member) =>
         call(member).then(
           (response) => responses.set(member.id, response),
-          (error: unknown) => errors.set(member.id, reasonOf(error)),
+          (error: unknown) =>
+            errors.set(member.id, error instanceof Error ? error.message : String(error)),
         ),
       ),
     );
     return responses;
   };
-  const highestIndex = async () =>
-    Math.max(1, ...(await askAll((member) => member.appliedIndex())).values());
+  const appliedIndexes = async () => [...(await askAll((one) => one.appliedIndex())).values()];
 
   let best = { index: 0, responses: new Map<string, StateHash>(), hashes: [] as string[] };
-  for (const pauseMs of measureMs) {
-    const before = await highestIndex();
-    await sleep(pauseMs);
-    const now = await highestIndex();
+  for (let attempts = 0; attempts === 0 || mayRetry(attempts); attempts++) {
+    const before = Math.max(1, ...(await appliedIndexes()));
+    await sleep(Math.min(measureMs.first * 2 ** attempts, measureMs.longest));
+    const applied = await appliedIndexes();
+    // A hash can pause a member's writes, so a long wait for a replay requests none.
+    if (attempts >= usualAttempts && applied.some((index) => index < before)) continue;
+    const now = Math.max(1, ...applied);
     const index = now + Math.max(0, now - before);
     const responses = await askAll((member) => ownHashAt(member, index));
     const hashes = [...responses.values()].flatMap(({ hash }) => hash ?? []);
@@ -86,24 +93,22 @@ async function ownHashAt(member: ComparedMember, index: number): Promise<StateHa
   throw new Error(`${other} responded at its URL. Use a URL that leads only to this member.`);
 }
 
-function reasonOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const lacksRoute = 'code' in error && error.code === 'not-found';
-  return lacksRoute ? 'Its release cannot hash its state. Upgrade it to 0.19.' : error.message;
-}
-
 function verdictOn(hashes: readonly string[], members: number): Comparison['verdict'] {
-  if (new Set(hashes).size > 1) return 'different';
-  return hashes.length >= (members === 1 ? 1 : 2) ? 'equal' : 'inconclusive';
+  const states = new Set(hashes).size;
+  if (states > 1) return 'different';
+  return states === 1 && hashes.length === members ? 'equal' : 'inconclusive';
 }
 
-/** The verdict in a sentence, which names the members that share each state. */
+/** The verdict in words, which name the members that share each state. */
 export function comparisonSummary({ verdict, index, members }: Comparison): string {
-  if (verdict === 'inconclusive') return 'Too few members could be compared.';
   const hashed = members.filter((member) => 'hash' in member);
   const groups = [...Map.groupBy(hashed, ({ hash }) => hash).values()]
     .toSorted((one, other) => other.length - one.length)
     .map((group) => group.map(({ id }) => id).join(', '));
+  if (verdict === 'inconclusive') {
+    const agreement = hashed.length > 1 ? ` At index ${index}, ${groups.join()} agree.` : '';
+    return `Not all members could be compared.${agreement}`;
+  }
   if (verdict === 'equal') return `The state at index ${index} is equal on ${groups.join()}.`;
   return `The replicas differ at index ${index}: one state on ${groups.join('; another on ')}.`;
 }

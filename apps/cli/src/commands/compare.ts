@@ -14,11 +14,12 @@ import { statusesIn } from './quorum.js';
 
 const statusTimeoutMs = 5000;
 
-/** Compares the states of all members. Fails if they differ, or if too few could be compared. */
+/** Compares the states of all members. Fails if they differ, or if one was not compared. */
 export async function compare(context: Context): Promise<void> {
+  const deadline = performance.now() + context.client.timeoutMs;
   const reports = await context.client.memberStatuses();
   const members = reports.map((report) => comparedMember(context, report));
-  const comparison = await compareReplicas(members, sleep);
+  const comparison = await compareReplicas(members, sleep, () => performance.now() < deadline);
   const rows = comparison.members.map((one) => [
     one.id,
     'hash' in one ? one.hash.slice(0, 16) : 'not compared',

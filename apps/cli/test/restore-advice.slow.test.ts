@@ -1,4 +1,4 @@
-import { writeFile } from 'node:fs/promises';
+import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { embed } from '@quorate/embed';
 import { freePorts, Program, root, temporaryFolder } from '@quorate/test-kit';
@@ -15,14 +15,16 @@ beforeAll(async () => {
   await writeFile(backup, app.node.exportSnapshot());
 });
 
-/** Restores into the default volume, and returns what the advice for this reader quotes. */
-async function adviceFor(reader: string, cwd: string): Promise<string[]> {
-  const lines = (await paste(restore, cwd)).split('\n');
-  return commandsIn(lines.filter((line) => line.includes(reader)).join());
+/** Tries a restore that names no volume, and returns the volume that its error gives this reader. */
+async function volumeFor(reader: string, cwd: string, env = {}): Promise<string> {
+  const error = await paste(restore, cwd, env).then(() => '', String);
+  expect(error).toContain('Set RAFT_VOLUME_DIR');
+  expect(await readdir(cwd)).toEqual([]);
+  return new RegExp(`(\\S+) for ${reader}`).exec(error)![1]!;
 }
 
 it.each(['n1', 'web'])(
-  'the advice of a restore into the default volume gives the embedded node %s the data',
+  'a restore on a new machine writes nothing, and its advice gives the embedded node %s the data',
   async (id) => {
     const cwd = temporaryFolder(onTestFinished);
     const named = {
@@ -35,20 +37,14 @@ it.each(['n1', 'web'])(
     await app.ready();
     console.log('a is ' + (await app.db.get('a')));
     await app.close();`;
+    const volume = await volumeFor('an application', cwd, env);
+    await paste(`RAFT_VOLUME_DIR=${volume} ${restore}`, cwd, env);
     await writeFile(join(cwd, 'app.mjs'), application);
-    const [folder, variables] = await adviceFor('embedded node', cwd);
-    expect(await paste('node app.mjs', cwd, env)).toContain('a is null');
-
-    const report = await paste(
-      `mv ${folder} away && ${variables!.replaceAll('n1', id)} ${restore}`,
-      cwd,
-    );
-    expect(report).not.toContain('repeat the restore');
     expect(await paste('node app.mjs', cwd, env)).toContain('a is restored');
   },
 );
 
-it('the advice of a restore into the default volume gives the local cluster the data', async () => {
+it('a restore on a new machine writes nothing, and its advice gives the local cluster the data', async () => {
   const [cwd, port] = [temporaryFolder(onTestFinished), await freePorts(7)];
   const ports = ['--port', `${port}`, '--http-port', `${port + 1}`, '--raft-port', `${port + 4}`];
   async function startAndRead() {
@@ -56,16 +52,19 @@ it('the advice of a restore into the default volume gives the local cluster the 
     await cluster.printed('has a leader');
     return (await quorateAt(`127.0.0.1:${port + 3}`, ['get', 'a'])).output;
   }
-  const [start, folder, variables] = await adviceFor('local cluster', cwd);
+  const volume = await volumeFor('the local cluster', cwd);
+  const [start] = commandsIn(
+    /To restore the local.*/.exec(await paste(`${restore} --help`, cwd))![0],
+  );
   expect(start).toBe('quorate start');
   expect(await startAndRead()).toBe('');
 
-  await paste(`mv ${folder} away && ${variables} ${restore}`, cwd);
+  await paste(`mv .quorate/volumes away && RAFT_VOLUME_DIR=${volume} ${restore}`, cwd);
   expect(await startAndRead()).toBe('restored');
 });
 
-it('a second restore into the default volume fails, names that volume, and repeats the advice', async () => {
+it('a second restore finds the default volume of `quorate node`, fails, and names it', async () => {
   const cwd = temporaryFolder(onTestFinished);
-  await paste(restore, cwd);
-  await expect(paste(restore, cwd)).rejects.toThrow(/contains data.*\.quorate\/n1.*local cluster/s);
+  await paste(`RAFT_VOLUME_DIR=${await volumeFor('quorate node', cwd)} ${restore}`, cwd);
+  await expect(paste(restore, cwd)).rejects.toThrow(/contains data.*\.quorate\/n1/s);
 });

@@ -137,11 +137,10 @@ it('a path without a prefix stops a node that would create its default directory
 });
 
 it.each([
-  [[], [], '.quorate/n1'],
+  [[], ['.quorate/n1'], '.quorate/n1'],
   [['.quorate/n1'], ['.quorate-state/n1'], '.quorate/n1'],
   [['.quorate-state/n1'], ['.quorate/n1'], '.quorate-state/n1'],
   [['.quorate/n2'], ['.quorate-state/n1'], '.quorate-state/n1'],
-  [[], ['.quorate-state'], '.quorate-state/n1'],
 ])(
   'with the volumes %j and the empty directories %j, an offline command uses %s',
   (volumes, empty, dir) => {
@@ -151,6 +150,15 @@ it.each([
     // An application has empty variables from a template, and may use a server's names for itself.
     const env = { RAFT_NODE_ID: '', RAFT_HOST: '', HTTP_HOST: '0.0.0.0' };
     expect(readOfflineConfig(null, env, false).volumeDir).toBe(dir);
+  },
+);
+
+it.each([[[]], [['.quorate-state']], [['.quorate/n2', '.quorate-state/n2']]])(
+  'with only the directories %j, an offline command asks for RAFT_VOLUME_DIR',
+  (dirs) => {
+    enterEmptyDirectory();
+    for (const dir of dirs) mkdirSync(dir, { recursive: true });
+    expect(() => readOfflineConfig(null, {}, false)).toThrow('Set RAFT_VOLUME_DIR');
   },
 );
 

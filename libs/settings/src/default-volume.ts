@@ -50,7 +50,7 @@ export function checkDefaultVolume(dir: string, variables: Variables): string[] 
 /**
  * The folder whose default volume an offline command means. A restore needs an empty volume, so a
  * directory counts too.
- * @throws ConfigError if both folders fit equally well
+ * @throws ConfigError if neither folder fits, or both fit equally well
  */
 export function folderInUse(id: string): string {
   const { node, application } = volumeFolders;
@@ -63,5 +63,9 @@ export function folderInUse(id: string): string {
         'Nothing was changed. Choose one with RAFT_VOLUME_DIR.',
     ]);
   }
-  return existsSync(application) ? application : node;
+  throw new ConfigError([
+    `${id} has no default volume in ${process.cwd()}. Nothing was changed. Set RAFT_VOLUME_DIR to the node's volume. ` +
+      `That is usually ${join(node, id)} for quorate node, ${join(application, id)} for an application, ` +
+      `and ${join(node, 'volumes', id)} for the local cluster, whose steps are in quorate restore --help.`,
+  ]);
 }

@@ -1,5 +1,5 @@
 import { createReadStream } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { RaftError, RaftNode } from '@quorate/raft';
 import { type NodeConfig, storesOf } from '@quorate/settings';
 import { refuseFolder } from '@quorate/system';
@@ -22,7 +22,7 @@ export async function restore(config: NodeConfig, file: string, address?: string
     name,
   }).catch((cause: unknown) => {
     if (!(cause instanceof RaftError && cause.code === 'already-bootstrapped')) throw cause;
-    throw new Error(`${cause.message} ${volume}\n${otherVolumes(config)}`.trimEnd(), { cause });
+    throw new Error(`${cause.message} ${volume}`, { cause });
   });
   const data = `the data from ${name}.\nIt includes the writes up to entry ${restored.index}, and no later ones. ${volume}`;
   const text =
@@ -30,20 +30,7 @@ export async function restore(config: NodeConfig, file: string, address?: string
       ? `${config.id} has ${data}\n${listedSteps(config, restored.formerMembers)}`
       : `${config.id} is the first member of a new cluster, at ${restored.address}, with ${data}\n` +
         `Start this node. Then join nodes with empty volumes to it.\n`;
-  return { facts: { id: config.id, ...restored }, text: text + otherVolumes(config) };
-}
-
-/**
- * An application that has never run here, and the local cluster, would start without the restored
- * data.
- */
-function otherVolumes({ id, volumeDir }: NodeConfig): string {
-  if (volumeDir !== join('.quorate', id)) return '';
-  return [
-    '\nOnly `quorate node` reads this volume by default.',
-    `For an embedded node: stop the application, move \`.quorate-state\` away if it exists, and repeat the restore in its directory with \`RAFT_NODE_ID=${id} RAFT_VOLUME_DIR=.quorate-state/${id}\`. If no replica has the id ${id} and that volume, use the id and volume of one replica instead. Then start all replicas.`,
-    'For the local cluster: run `quorate start` if it has never run here, stop it, move `.quorate/volumes` away, and repeat the restore with `RAFT_NODE_ID=n1 RAFT_VOLUME_DIR=.quorate/volumes/n1`. Then start it again: its other nodes join by themselves.\n',
-  ].join('\n');
+  return { facts: { id: config.id, ...restored }, text };
 }
 
 /** The list decides who founds the cluster. A node in it that no longer exists would keep all others waiting. */

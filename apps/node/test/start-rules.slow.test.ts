@@ -271,6 +271,15 @@ describe.each(['embed', 'fromEnvironment'] as const)('in an application, %s', (w
     },
   );
 
+  it('first advises a developer a NODE_ENV whose volume does not open in production', async () => {
+    await expect(count({ NODE_ENV: 'dev' })).rejects.toThrow(
+      /sees\. Outside a deployment, set NODE_ENV to development or test\./,
+    );
+    await expect(count(production)).rejects.not.toThrow('Outside a deployment');
+    await count({ NODE_ENV: 'test' });
+    await expect(count({ ...production, ...member })).rejects.toThrow(fromDevelopment);
+  });
+
   it('starts a restored single replica in production', async () => {
     const counter = new Counter();
     const old = { RAFT_VOLUME_DIR: 'old' };

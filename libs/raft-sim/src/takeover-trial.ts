@@ -40,6 +40,7 @@ export class TakeoverTrial {
       () => this.bothHaveServed(),
       () => this.copyElsewhere(),
       () => this.recoveredTwice(),
+      () => this.recoveredTwiceByName(),
       () => this.successorHasMoved(),
     ])();
   }
@@ -97,6 +98,13 @@ export class TakeoverTrial {
     });
   }
 
+  /** The recorded addresses are names for the addresses that the recovered nodes advertise. */
+  private recoveredTwiceByName(): Promise<void> {
+    const { nodes, world } = this.context.cluster;
+    for (const { id, address } of nodes) world.network.aliases.set(address, `${id}-host:9000`);
+    return this.recoveredTwice();
+  }
+
   /** Only the list of the returning nodes has the new address. */
   private successorHasMoved(): Promise<void> {
     const { survivor, others } = this;
@@ -117,6 +125,7 @@ export class TakeoverTrial {
   private async recover(address: string, node = this.survivor): Promise<SimNode> {
     const { cluster, random } = this.context;
     const recovered = await node.recoveredCopy(address);
+    recovered.address = cluster.world.network.aliases.get(address) ?? address;
     recovered.start();
     if (random.chance(0.5)) {
       await cluster.wait(random.between(waitingMs));

@@ -88,6 +88,15 @@ export const bootstrapFaults: readonly Planted[] = [
     weather: { hasInitialMembers: false, hasAutopilot: false },
   },
   {
+    name: 'compares-address-spellings',
+    what: 'a recovered node does not recognise its former address under another name',
+    product: withNode(({ claims }) => {
+      claims.isItself = () => false;
+    }),
+    breaks: ['oneServes'],
+    weather: { hasInitialMembers: false, hasAutopilot: false },
+  },
+  {
     name: 'takes-over-without-waiting',
     what: 'a recovered node serves before its old cluster has had time to contact it',
     product: withNode(({ takeover }) => {

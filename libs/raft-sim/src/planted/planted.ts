@@ -136,7 +136,7 @@ export interface PrivateNodeParts {
     readonly claims: { readonly otherCluster: string | null };
     readonly peers: { probe(address: string): Promise<Reply> };
   };
-  readonly claims: { rejectedBy(): void; isMissing(): boolean };
+  readonly claims: { rejectedBy(): void; isMissing(): boolean; isItself(): boolean };
   readonly takeover: { wait(): void };
   readonly featureSwitch: { membersWithout(name: string): readonly NodeId[]; look(): void };
   readonly driver: {

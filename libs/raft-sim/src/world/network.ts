@@ -99,6 +99,8 @@ type NetworkEnd = End<NetworkTransport>;
 export class Network implements Wire<NetworkTransport> {
   /** By address, because a member and a copy of its volume have the same id. */
   private readonly listening = new Map<string, NetworkTransport>();
+  /** Further names of addresses, as in DNS. */
+  readonly aliases = new Map<string, string>();
   private readonly streams = new WeakMap<NetworkEnd, Stream>();
 
   constructor(private readonly options: NetworkOptions) {}
@@ -112,6 +114,10 @@ export class Network implements Wire<NetworkTransport> {
 
   detach({ address }: NetworkTransport): void {
     this.listening.delete(address);
+  }
+
+  private listenerAt(address: string): NetworkTransport | undefined {
+    return this.listening.get(this.aliases.get(address) ?? address);
   }
 
   turn(): Promise<void> {
@@ -132,7 +138,7 @@ export class Network implements Wire<NetworkTransport> {
   /** A paused process still receives bytes, but responds to no handshake. */
   find({ host }: NetworkTransport, address: string): NetworkTransport | null {
     const { links } = this.options;
-    const listener = this.listening.get(address);
+    const listener = this.listenerAt(address);
     if (listener?.host.lifetime.isAwake !== true) return null;
     const { id } = listener.host;
     return links.passes(host.id, id) && links.passes(id, host.id) ? listener : null;
@@ -149,7 +155,7 @@ export class Network implements Wire<NetworkTransport> {
   private checkCopy({ nodeId: id, incarnation }: LocalIdentity, by: NetworkTransport): void {
     const peer = by.linkTo(id)?.peer;
     if (peer?.incarnation !== incarnation || !by.reaches(id)) return;
-    const original = this.listening.get(peer.address);
+    const original = this.listenerAt(peer.address);
     if (original?.identity.incarnation !== incarnation || original.host.isCopy) return;
     const detail = `${by.host.id} accepts a copy of ${id} while the original runs`;
     this.options.journal.violate(rules.noCopies, detail);
@@ -168,7 +174,7 @@ export class Network implements Wire<NetworkTransport> {
         fail('no response before the timeout'),
       );
       timeline.after(random.between(dialMs), () => {
-        const listener = this.listening.get(address);
+        const listener = this.listenerAt(address);
         if (listener === undefined) return fail('no node listens there');
         const { host } = listener;
         if (from.isClosed || !host.lifetime.isAwake || !links.passes(id, host.id)) return;

@@ -23,10 +23,12 @@ export function describeConflict(
     case 'successor':
       return (
         `${id} does not serve, because a recovery or a restore has replaced its cluster with the cluster ${other}, which has ${nodeId} at ${address ?? 'an unknown address'}. ` +
-        `Nothing was deleted. To join the new cluster, stop ${id} and move its volume aside, because it may have writes that the new cluster lacks. ` +
+        `Nothing was deleted. If that cluster is only a copy, as in a restore drill, stop the copy, and correct the address of ${nodeId} in each list of initial members (RAFT_INITIAL_MEMBERS). ` +
+        `Then, on each node that reports this: ${howToForget('the node', other)}. ` +
+        `Otherwise, join the new cluster: stop ${id} and move its volume aside, because it may have writes that the new cluster lacks. ` +
         `Start ${id} with an empty volume and without RAFT_BOOTSTRAP, and run \`quorate members add ${id} ${ownAddress}\` on the new cluster. ` +
         `Only if the new cluster is gone or has stopped too, you can keep the old data instead: ${recoverOld}. ` +
-        `If no client has used the new cluster, this is enough on each node that reports it: ${howToForget('the node', other)}.`
+        'If no client has used the new cluster, the steps for a copy are enough.'
       );
     case 'predecessor':
     case 'witness':

@@ -1,4 +1,4 @@
-import { cpSync } from 'node:fs';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
@@ -299,7 +299,7 @@ it('a forgotten successor that still serves stops the node again', async () => {
   await expectReplaced(await restartWithout(returned, newId), newId);
 });
 
-it('a recovered copy at another address serves, and contacts no former member', async () => {
+it('a recovered copy at another address serves, and contacts only its own former address', async () => {
   await stop(old[0]);
   cpSync(join(folder, 'n1'), join(folder, 'copy'), { recursive: true });
   await recover('n1', 'copy');
@@ -308,7 +308,48 @@ it('a recovered copy at another address serves, and contacts no former member', 
   const copy = await start('n1', { volume: 'copy', transport, foundingWaitMs: 1000 });
   await expectServes(copy, 'staged');
   await expectServes(old[1], 'next');
-  expect(probe).not.toHaveBeenCalled();
+  expect(new Set(probe.mock.calls.flat())).toEqual(new Set(['n1:1']));
+});
+
+it('a copy stops asking at its former address when the original responds there', async () => {
+  const stores = { log: memoryLog(), snapshots: memorySnapshots() };
+  await RaftNode.restore({ id: 'n1', ...stores, source: Readable.from([await backUp()]) });
+  const transport = cluster.network.transport('staging:1');
+  const probe = vi.spyOn(transport, 'probe');
+  const clock = new FakeClock();
+  const copy = await start('n1', { ...stores, transport, clock });
+  await probe.mock.results[0]!.value;
+  await clock.pass(5000);
+  await clock.meanwhile(copy.node.close());
+  expect(probe.mock.calls).toEqual([['n1:1']]);
+  await expectServes(old[0], 'next');
+});
+
+it('a cluster that a drill at an outdated listed address has stopped resumes as its error advises', async () => {
+  await restore('n3', 'drill', await backUp());
+  const transport = cluster.network.transport('left:1');
+  const drill = await start('n3', { volume: 'drill', transport });
+  await expectServes(drill, 'drilled');
+  const drillId = drill.node.status.clusterId!;
+  await stop(...old);
+  const outdated = [...listOf('n1', 'n2'), { id: 'n3', address: 'left:1' }];
+  const stopped = await Promise.all(
+    ['n1', 'n2'].map((id) => start(id, { initialMembers: outdated })),
+  );
+  for (const each of stopped) await expectReplaced(each, drillId);
+  expect(stopped[0]!.node.unreadiness).toMatch(
+    new RegExp(
+      `n3 at left:1.* stop the copy, and correct .* forget-cluster ${drillId}.* Otherwise, join .* aside`,
+    ),
+  );
+
+  await stop(drill, ...stopped);
+  const initialMembers = listOf('n1', 'n2', 'n3');
+  for (const { id } of stopped)
+    await forgetCluster({ id, dir: join(folder, id), clusterId: drillId });
+  const resumed = await Promise.all(initialMembers.map(({ id }) => start(id, { initialMembers })));
+  await expectServes(resumed[0]!, 'next');
+  for (const each of resumed) await untilReady(each);
 });
 
 it('a successor stops an old node at the address that the list of that node gives it', async () => {
@@ -364,6 +405,61 @@ it.each(['recovered', 'restored'])(
     await expect.poll(hasOneStopped, { timeout: 50_000 }).toBe(true);
   },
 );
+
+/** Starts a node whose recorded address is only another name for the address that it advertises. */
+function startByName(id: string, options: Start = {}, resolves = () => true) {
+  const transport = cluster.network.transport(`${id}-host:1`);
+  const probeAt = transport.probe.bind(transport);
+  transport.probe = (address) =>
+    probeAt(resolves() ? address.replace(/^(n\d):/, '$1-host:') : address);
+  return start(id, { volume: `new-${id}`, transport, ...options });
+}
+
+it.each(['recovered', 'restored'])(
+  'a second %s node yields to the first one if both were added by another name',
+  async (how) => {
+    await replaceTwice(how);
+    const first = await startByName('n1');
+    await expectServes(first, 'after');
+    const second = await startByName('n2', { foundingWaitMs: 3000 });
+    await expect
+      .poll(() => second.node.unreadiness, { timeout: 50_000 })
+      .toContain(first.node.status.clusterId);
+    await expectServes(first, 'after', 'next');
+  },
+);
+
+it('two recovered nodes meet after a restart, although their names resolve only later', async () => {
+  await replaceTwice('recovered');
+  let resolves = false;
+  const startBoth = () =>
+    Promise.all(['n1', 'n2'].map((id) => startByName(id, {}, () => resolves)));
+  const firstRuns = await startBoth();
+  for (const each of firstRuns) await untilReady(each);
+  await stop(...firstRuns);
+  const both = await startBoth();
+  for (const each of both) await untilReady(each);
+  resolves = true;
+  const hasOneStopped = () => both.some(({ node }) => node.status.removed);
+  await expect.poll(hasOneStopped, { timeout: 50_000 }).toBe(true);
+});
+
+it('a contested node that meets itself at its former address does not become its own claimant', async () => {
+  const { successor } = await takenOver();
+  cluster.isolate(successor);
+  const returned = [await start('n2'), await start('n3')] as const;
+  await expectServes(returned[0], 'meanwhile');
+  cluster.network.heal();
+  await expectStops(successor, `forget-cluster ${oldId}`);
+  await stop(successor, ...returned);
+  let probes = 0;
+  const restarted = await startByName('n1', { volume: 'n1' }, () => ++probes > 0);
+  await expect.poll(() => probes, { timeout: 50_000 }).toBeGreaterThan(1);
+  await stop(restarted);
+  const notes = readFileSync(join(folder, 'n1', 'notes.json'), 'utf8');
+  expect(notes).toContain('predecessor');
+  expect(notes).not.toContain('witness');
+});
 
 it('an unrelated cluster at the address of a former member does not stop a recovered node', async () => {
   await stop(...old);

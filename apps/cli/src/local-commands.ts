@@ -64,7 +64,8 @@ export function addLocalCommands(program: Command, startsByDefault: boolean, run
     .addHelpText('after', restoreHelp);
   offline('recover', 'create a new single-node cluster after permanent quorum loss')
     .option('--reason <text>', "why the quorum was lost; without it, only print the node's state")
-    .option(...address);
+    .option(...address)
+    .addHelpText('after', recoverHelp);
   offline(
     'forget-cluster <id>',
     'resume serving after a split brain, once the other cluster is gone or has stopped',
@@ -83,6 +84,10 @@ volume's directory. Without RAFT_INITIAL_MEMBERS or --address, the node keeps it
 To restore the local cluster, run \`quorate start\` once if it has never run in this directory. Stop
 it, and move .quorate/volumes away. Restore with RAFT_VOLUME_DIR=.quorate/volumes/n1, and start the
 cluster again.`;
+
+const recoverHelp = `
+Before you stop any node, run \`quorate health --url URL\` for each member that is running. If one is
+healthy, the cluster still has its majority: do not recover.`;
 
 /** The options that the user has given, for another program. */
 function optionsOf(command: Command): string[] {

@@ -132,7 +132,8 @@ describe('the command recover', () => {
     await cluster.settled([n1]);
     const status = await n1.status();
     expect(report).toContain(status.clusterId);
-    for (const text of [plan, report]) expect(text).toMatch(/First run .quorate health --url/);
+    expect(plan).toMatch(/First run .quorate health --url/);
+    expect(report).toMatch(/\nStart this node.*\nIf n1 reports a second cluster/);
     expect(status.clusterId).not.toBe(clusterId);
     expect(status.members.map(({ id }) => id)).toEqual(['n1']);
     expect(await (await n1.fetch('/get?key=kept')).text()).toBe('x');

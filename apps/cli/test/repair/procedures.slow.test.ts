@@ -126,6 +126,7 @@ const procedures: Record<string, (replicas: Replicas, host: Host) => Promise<voi
   async 'a lost quorum is recovered, and an old node that returns stops serving'([n1, n2]) {
     await form(n1, n2);
     await Promise.all([n1.kill(), n2.kill()]);
+    expect(await n1.shell('quorate recover --help')).toContain('run `quorate health --url URL`');
     expect(await n1.shell('quorate recover')).toContain('Its log ends at index');
     await n1.shell("quorate recover --reason 'n2 is lost'");
     n1.start();

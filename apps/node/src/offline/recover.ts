@@ -2,9 +2,6 @@ import { planRecovery, type RecoveryPlan, recoverVolume } from '@quorate/raft';
 import { type NodeConfig, storesOf } from '@quorate/settings';
 import type { Report } from './report.js';
 
-/** An offline command cannot know whether the other members still have a quorum. */
-const quorumCheck = 'First run `quorate health --url URL` for each other member that is running.';
-
 /**
  * Turns this node into a new cluster of one node, after its cluster has lost its majority for good.
  * @param reason recorded in the volume. null: changes nothing and only reports what this node has
@@ -31,9 +28,9 @@ export async function recover(
   });
   const text =
     `${id} is now the only member of a new cluster, ${recovered.newClusterId}, at ${recovered.address}.\n` +
-    `${quorumCheck} If one is healthy, the old cluster still works and has the latest data: leave its volumes alone, ` +
+    `Start this node, and check its data. Only then empty the volumes of the other nodes and join them to it.\n` +
+    `If ${id} reports a second cluster instead, the old cluster still works and has the latest data: leave its volumes alone, ` +
     `start ${id} with an empty volume and without RAFT_BOOTSTRAP, and run \`quorate members add ${id} ${recovered.address} --url URL\`.\n` +
-    `Otherwise, start this node, and check its data. Only then empty the volumes of the other nodes and join them to it.\n` +
     `An old node that returns with its data stops serving as soon as it reaches ${id}.\n`;
   return { facts: recovered, text };
 }
@@ -48,7 +45,8 @@ function described(
     `Its log ends at index ${last.index}, term ${last.term}. It is known to be committed up to index ${commitIndex}.`,
     `The members in its log: ${list.join(', ')}.`,
     '',
-    `Nothing was changed. ${quorumCheck}`,
+    // An offline command cannot know whether the other members still have a quorum.
+    'Nothing was changed. First run `quorate health --url URL` for each other member that is running.',
     'If one is healthy, the cluster still has its majority: do not recover.',
     'Otherwise, compare the remaining nodes, and choose the one whose log ends in the highest',
     'term, and among these the one with the highest index. Entries after that index are lost, even if they',

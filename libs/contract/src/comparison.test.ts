@@ -97,7 +97,10 @@ test('a long replay does not make the other members hash their states again and 
     appliedIndex: () => Promise.resolve(pauses < 50 ? 5 : 10),
     hashAt: (index) => member('n2', 'a', pauses < 50 ? ['behind'] : []).hashAt(index),
   };
-  const pause = () => Promise.resolve(void pauses++);
+  const pause = () => {
+    pauses++;
+    return noPause();
+  };
   const result = await compareReplicas([ready, replaying], pause, () => true);
   expect(result.verdict).toBe('equal');
   expect(hashAt).toHaveBeenCalledTimes(7);

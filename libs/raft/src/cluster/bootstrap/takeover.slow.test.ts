@@ -345,8 +345,9 @@ it('a cluster that a drill at an outdated listed address has stopped resumes as 
 
   await stop(drill, ...stopped);
   const initialMembers = listOf('n1', 'n2', 'n3');
-  for (const { id } of stopped)
+  for (const { id } of stopped) {
     await forgetCluster({ id, dir: join(folder, id), clusterId: drillId });
+  }
   const resumed = await Promise.all(initialMembers.map(({ id }) => start(id, { initialMembers })));
   await expectServes(resumed[0]!, 'next');
   for (const each of resumed) await untilReady(each);

@@ -25,6 +25,8 @@ export function wipeText(node: string, { outcome, holders, awaited }: AfterWipe)
       return `The volume of ${node} holds no data.`;
     case 'no-member':
       return `${deleted} ${node} is not a member, so the cluster loses nothing.`;
+    case 'replaced':
+      return `${deleted} It belongs to a replaced cluster, whose successor serves. Only writes that the successor lacks are lost. To keep them, move the volume aside instead.`;
     case 'refill':
       return `${deleted} At its next start it copies the data from the cluster.`;
     case 'refill-later':

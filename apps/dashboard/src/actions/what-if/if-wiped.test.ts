@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { blank, killed, member, process, status } from '../../../test/fixtures.js';
+import { blank, killed, leading, member, process, status } from '../../../test/fixtures.js';
 import { observed, type Seen } from '../../../test/observed.js';
 import { backend, useBackend } from '../../api/backend.js';
 import { wipeText } from '../impact-texts.js';
@@ -64,6 +64,20 @@ test('the forecast counts a voter that was started by hand, and is down', () => 
   };
   expect(forecastFor('n3', seen)).toMatch(/returns only with n4.*Recover is not available/);
 });
+
+test.each([
+  ['its successor serves', 'c1', /replaced cluster.*Only writes that the successor lacks/],
+  ['a cluster without its data serves', 'c2', /last copy/],
+  ['the successor of another cluster serves', 'c0', /last copy/],
+])(
+  'the forecast for the last volume of a cluster is right if %s',
+  (_, firstClusterId, forecast) => {
+    const words = leading('n1', { clusterId: 'c2', firstClusterId, members: [member('n1')] });
+    for (const n3 of [down('n3'), unheard(down('n3'))]) {
+      expect(forecastFor('n3', { n1: { words }, n2: wiped('n2'), n3 })).toMatch(forecast);
+    }
+  },
+);
 
 test('wiping a removed node promises no copy', () => {
   expect(forecastFor('n4', { n4: removed })).toMatch(/not a member.*loses nothing\.$/);

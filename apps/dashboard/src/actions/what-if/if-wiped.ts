@@ -9,6 +9,7 @@ export interface AfterWipe {
   /**
    * - `nothing`: the volume is empty already
    * - `no-member`: the cluster does not need it
+   * - `replaced`: it holds a cluster whose recovered or restored successor serves
    * - `refill`: the others have a quorum, and send the data again
    * - `refill-later`: the same, once they are back
    * - `needs-joined`: the same, but only with voters that were started by hand, and are not working
@@ -20,6 +21,7 @@ export interface AfterWipe {
   readonly outcome:
     | 'nothing'
     | 'no-member'
+    | 'replaced'
     | 'refill'
     | 'refill-later'
     | 'needs-joined'
@@ -51,9 +53,18 @@ export function ifWiped(node: NodeView, view: ClusterView): AfterWipe {
   );
   const facts = { holders, awaited };
   if (clusterId === null) return { outcome: 'nothing', ...facts };
+  if (isReplaced(node, view)) return { outcome: 'replaced', ...facts };
   if (holders.length > 0) return { outcome: outcomeBesideCopies(node, view, awaited), ...facts };
   const isUnsure = others.some((other) => clusterInVolume(other) === undefined);
   return { outcome: isUnsure ? 'may-be-last' : 'data-lost', ...facts };
+}
+
+/** A cluster that was bootstrapped under the same names has none of the data, and is no successor. */
+function isReplaced(node: NodeView, { nodes, leadership }: ClusterView): boolean {
+  const held = clusterInVolume(node);
+  const { clusterId, firstClusterId } = nodes.find(({ leads }) => leads)?.status ?? {};
+  const isSuccessor = leadership.confirmed && ![held, firstClusterId].includes(clusterId);
+  return isSuccessor && firstClusterId === (node.status?.firstClusterId ?? held);
 }
 
 function outcomeBesideCopies(

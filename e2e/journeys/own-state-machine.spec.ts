@@ -196,8 +196,9 @@ test('the commands of How to repair recover the tutorial’s Nest replicas from 
   await expect(dialog).toContainText('the quorum is lost permanently');
   await dialog.getByRole('button', { name: 'Show the recovery’s commands' }).click();
   await expect(dialog).toContainText('Stop n3.');
+  await expect(dialog).not.toContainText('leases');
   await replicas[2]!.stop();
-  const [recover = '', add = ''] = await dialog.locator('pre').allInnerTexts();
+  const [, recover = '', add = ''] = await dialog.locator('pre').allInnerTexts();
   shell(`${shared}\n${recover}`, service);
   await startReplica('n3').printed('listening at');
   await dashboard.expectLeader('n3');

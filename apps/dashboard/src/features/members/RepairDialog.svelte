@@ -4,36 +4,39 @@
   import { list, verb } from '../../text/phrases.js';
   import CopyButton from '../../ui/CopyButton.svelte';
   import Dialog from '../../ui/Dialog.svelte';
-  import { foreignMembers, recoverySteps, type RepairStep, votersToStart } from './logic/repair.js';
+  import { foreignMembers, votersToStart } from './logic/repair.js';
+  import { returnedMembers } from './logic/repair-plan.js';
+  import { recoveryPlan } from './repair-steps.js';
+  import { useMembership } from './membership.svelte.js';
 
-  /** The next step after a loss of quorum that the page cannot repair itself. */
+  /** The steps of a manual repair. Without one, the next step after a loss of quorum. */
   const access = useAccess();
   const cluster = useCluster();
+  const membership = useMembership();
   const overlay = useOverlay();
   const { present } = $derived(cluster);
-  const { clusterId } = cluster.present.configuration;
   const toStart = $derived(votersToStart(present));
   const isLost = $derived(isLostPermanently(present));
-  const offered = $derived(recoverySteps(present, cluster.machine));
-  /** The steps stop the nodes from which they were derived, so they must not follow the cluster. */
-  let steps = $state.raw<readonly RepairStep[] | null>(null);
-  const hasLeader = $derived(present.leadership.confirmed);
+  const offered = $derived(recoveryPlan(cluster));
 </script>
 
 <Dialog title="How to repair" onclose={overlay.close}>
   <section>
-    {#if hasLeader && (steps === null || present.configuration.clusterId === clusterId)}
-      <p role="status">The cluster has a leader again, and needs no recovery.</p>
-    {:else if steps}
-      <p class="warning">
-        A recovery loses the writes that only the other nodes have, applies uncommitted ones, and
-        ends all leases.
-      </p>
+    {#if membership.repair}
+      {const returned = $derived(returnedMembers(membership.repair, present))}
+      {#if returned.length > 0}
+        <p role="alert">
+          <b>These steps ignore the data of {list(returned)}, which may be newer.</b> Unless you
+          have recovered a node, leave the repair, start all members with data, and begin again.
+        </p>
+      {/if}
+      <p class="warning">{membership.repair.warning}</p>
+      {#if access.role !== null}<p>Set QUORATE_TOKEN to an operator’s token first.</p>{/if}
       <ol>
-        {#each steps as { text, commands } (text)}
+        {#each membership.repair.steps as { text, commands } (text)}
           <li>
             {text}
-            {#if commands}
+            {#if commands?.length}
               <div>
                 <pre>{commands.join('\n')}</pre>
                 <CopyButton text={commands.join('\n')} name="Copy: {commands[0]}" />
@@ -42,7 +45,8 @@
           </li>
         {/each}
       </ol>
-      {#if access.role !== null}<p>Set QUORATE_TOKEN to an operator’s token first.</p>{/if}
+    {:else if present.leadership.confirmed}
+      <p role="status">The cluster has a leader, and needs no recovery.</p>
     {:else}
       {#if toStart.length > 0}
         <p>
@@ -58,7 +62,7 @@
       {/if}
       {#if offered === null && (isLost || toStart.length > 0)}
         <p>
-          A recovery needs a member with data. If none is left, restore a backup: see
+          For a recovery, start a member that has its data. Only if none has, restore a backup: see
           <code>npx quorate restore --help</code>.
         </p>
       {/if}
@@ -69,12 +73,12 @@
       {:else if offered && (isLost || toStart.length > 0)}
         <p>
           {#if !isLost}
-            Recover only if their data is permanently lost, and never if they run behind a
-            partition.
+            Recover only if {verb(toStart, 'its', 'their')} data is permanently lost, and never if
+            {verb(toStart, 'it runs', 'they run')} behind a partition.
           {/if}
           This dashboard does not run {list(foreignMembers(present))}, so the recovery is manual.
         </p>
-        <button type="button" class="button" onclick={() => (steps = offered)}>
+        <button type="button" class="button" onclick={() => (membership.repair = offered)}>
           Show the recovery’s commands
         </button>
       {/if}

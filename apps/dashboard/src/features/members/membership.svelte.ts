@@ -5,14 +5,17 @@ import type { MemberChange } from '@quorate/contract';
 import { noAddress, noMemberUp, type Problem, problemOf } from '../../api/failure.js';
 import { bootstrap, changeMembers, probe, transferLeadership } from '../../api/node-api.js';
 import type { Address } from '../../api/node-stream.js';
+import { tabStorage } from '../../api/storage.js';
 import { actOn, addNode, forgetNode, recoverCluster } from '../../api/supervisor-api.js';
 import type { Cluster } from '../../state/cluster.svelte.js';
 import { pageTime } from '../../state/page-clock.js';
 import { memberToAsk, peerAddress, whyNotJoin } from './logic/candidates.js';
+import { RepairPlan } from './logic/repair-plan.js';
 
 /** The page waits this long for a new process to answer, ms. */
 const reachableWithinMs = 20_000;
 const pollMs = 100;
+const repairKey = 'quorate.repair';
 
 type Operation = MemberChange['type'] | 'transfer' | 'bootstrap';
 /** An operation on a node, the start of a new node, or a recovery. */
@@ -22,6 +25,9 @@ type Request = `${Operation}:${string}` | 'start' | 'recover';
 export class Membership {
   readonly #pending = new SvelteSet<Request>();
 
+  #repair = $state.raw(
+    RepairPlan.safeParse(JSON.parse(tabStorage()?.getItem(repairKey) ?? 'null')).data ?? null,
+  );
   #withdrawRefusal: (() => void) | undefined;
 
   /** @param onFailure shows a problem, and returns a function that withdraws it */
@@ -91,6 +97,16 @@ export class Membership {
         if (problem.outcome === 'not-applied') this.#withdrawRefusal = this.onFailure(problem);
       }),
     );
+  }
+
+  /** The manual repair that the user follows. It outlasts its dialog, and a reload of the page. */
+  get repair(): RepairPlan | null {
+    return this.#repair;
+  }
+
+  set repair(plan: RepairPlan | null) {
+    this.#repair = plan;
+    tabStorage()?.setItem(repairKey, JSON.stringify(plan));
   }
 
   /** Adds the node that answers at a peer address. The caller shows a failure. */

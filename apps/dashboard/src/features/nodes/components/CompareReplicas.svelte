@@ -9,29 +9,53 @@
   } from '@quorate/contract';
   import { noAddress } from '../../../api/failure.js';
   import { readHash, readStatus } from '../../../api/node-api.js';
-  import { useActions, useCluster } from '../../../state/context.js';
+  import { useActions, useCluster, useOverlay } from '../../../state/context.js';
+  import { list } from '../../../text/phrases.js';
   import Dialog from '../../../ui/Dialog.svelte';
+  import { differencePlan } from '../../members/repair-steps.js';
+  import { useMembership } from '../../members/membership.svelte.js';
+  import { comparisonObstacle } from '../comparison-obstacle.js';
 
   /** A button that compares the states of all members, and a dialog with the result. */
   const actions = useActions();
   const cluster = useCluster();
+  const membership = useMembership();
+  const overlay = useOverlay();
   const unavailable = $derived(actions.whyNot('operator'));
   let comparison = $state.raw<Promise<Comparison> | null>(null);
 
   function compared({ id, incarnation }: Member): ComparedMember {
-    const address = cluster.addressOf(id);
-    const fail = () => Promise.reject(noAddress(id));
+    const addressFor = (index: number) => {
+      const obstacle = comparisonObstacle(id, index, cluster.present);
+      if (obstacle !== null) throw new Error(obstacle);
+      const address = cluster.addressOf(id);
+      if (!address) throw noAddress(id);
+      return address;
+    };
     return {
       id,
       incarnation,
-      appliedIndex: async () => (await (address ? readStatus(address) : fail())).appliedIndex,
-      hashAt: (index) => (address ? readHash(address, index) : fail()),
+      appliedIndex: async () => (await readStatus(addressFor(0))).appliedIndex,
+      hashAt: async (index) => readHash(addressFor(index), index),
     };
   }
 
   function compare(): void {
     const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
     comparison = compareReplicas(cluster.present.configuration.members.map(compared), sleep);
+  }
+
+  /** The members that share each state. Empty unless all were compared, because the repair depends on that. */
+  function groupsOf({ members }: Comparison): string[][] {
+    if (!members.every((member) => 'hash' in member)) return [];
+    const groups = Map.groupBy(members, ({ hash }) => hash);
+    return [...groups.values()].map((group) => group.map(({ id }) => id));
+  }
+
+  function showRepair(right: string[], index: number): void {
+    membership.repair = differencePlan(right, index, cluster);
+    comparison = null;
+    overlay.show('repair');
   }
 </script>
 
@@ -73,14 +97,25 @@
           </tbody>
         </table>
         {#if result.verdict === 'different'}
-          {#each differenceAdvice(cluster.hasStore === true) as advice (advice)}
+          <!-- The second piece of advice is the repair, for which this page has commands. -->
+          {#each differenceAdvice(cluster.hasStore === true).toSpliced(1, 1) as advice (advice)}
             <p>
               {#each advice.split('`') as part, at (at)}
                 {#if at % 2 === 1}<code>{part}</code>{:else}{part}{/if}
               {/each}
             </p>
           {/each}
+          <p>
+            To repair a lasting difference, compare all members, and choose the right state. It may
+            be in the minority.
+          </p>
+          {#each groupsOf(result) as ids (ids[0])}
+            <button type="button" class="button" onclick={() => showRepair(ids, result.index)}>
+              Show how to keep the state of {list(ids)}
+            </button>
+          {/each}
         {/if}
+        <button type="button" class="button" onclick={compare}>Compare again</button>
       {/await}
     </div>
   </Dialog>
@@ -90,6 +125,10 @@
   div {
     display: grid;
     gap: var(--space-3);
+  }
+
+  div button {
+    justify-self: start;
   }
 
   /* A command does not break at its hyphens. */

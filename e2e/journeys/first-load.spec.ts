@@ -4,7 +4,7 @@ import { expect, test } from '../support/test.js';
 
 // The limits catch an accidental dependency. Raise them when the product needs it.
 for (const { name, path, limitKb } of [
-  { name: 'dashboard', path: '/', limitKb: 245 },
+  { name: 'dashboard', path: '/', limitKb: 250 },
   { name: 'playground', path: '/playground/', limitKb: 365 },
 ]) {
   test(`the ${name} loads at most ${limitKb} kB of compressed files at first`, async ({

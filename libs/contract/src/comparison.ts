@@ -113,19 +113,15 @@ export function comparisonSummary({ verdict, index, members }: Comparison): stri
   return `The replicas differ at index ${index}: one state on ${groups.join('; another on ')}.`;
 }
 
-/** What to do about a difference. A majority can be wrong, because a replay can change a state. */
+/** What to check after a difference, before the replicas are repaired. */
 export function differenceAdvice(hasStore: boolean): string[] {
-  const repair =
-    'To repair a lasting difference, find the member whose data is right, which may be in the minority. Stop all writes, back it up with `quorate snapshot FILE --stale --url URL`, and restore the cluster from that file: see docs/operations/back-up.md.';
   if (hasStore) {
     return [
       'Check that RAFT_SKIP_COMMANDS was the same on all members. Otherwise keep a copy of each volume, and report a bug.',
-      repair,
     ];
   }
   return [
     'Check that `apply` uses no clock, random number or I/O, and that no release has changed what an existing command does. Fix that, restart one member at a time, and compare again.',
-    repair,
     'If equal states can have different snapshots, implement `raftExtensions.canonicalState` instead, and compare again.',
   ];
 }

@@ -13,6 +13,9 @@ import { table } from '../output.js';
 import { statusesIn } from './quorum.js';
 
 const statusTimeoutMs = 5000;
+/** A majority can be wrong, because a replay can change a state. */
+const repairAdvice =
+  'To repair a lasting difference, find the member whose data is right, which may be in the minority. Stop all writes, back it up with `quorate snapshot FILE --stale --url URL`, and restore the cluster from that file: see docs/operations/back-up.md.';
 
 /** Compares the states of all members. Fails if they differ, or if one was not compared. */
 export async function compare(context: Context): Promise<void> {
@@ -31,7 +34,7 @@ export async function compare(context: Context): Promise<void> {
   }
   if (comparison.verdict === 'different') {
     const hasStore = statusesIn(reports).some((status) => status.hasStore !== false);
-    for (const text of differenceAdvice(hasStore)) context.printError(`${text}\n`);
+    context.printError(`${[...differenceAdvice(hasStore), repairAdvice].join('\n')}\n`);
   }
   if (comparison.verdict !== 'equal') throw new CommandError(exitCodes.failed, '');
 }

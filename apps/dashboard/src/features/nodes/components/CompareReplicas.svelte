@@ -97,8 +97,7 @@
           </tbody>
         </table>
         {#if result.verdict === 'different'}
-          <!-- The second piece of advice is the repair, for which this page has commands. -->
-          {#each differenceAdvice(cluster.hasStore === true).toSpliced(1, 1) as advice (advice)}
+          {#each differenceAdvice(cluster.hasStore === true) as advice (advice)}
             <p>
               {#each advice.split('`') as part, at (at)}
                 {#if at % 2 === 1}<code>{part}</code>{:else}{part}{/if}

@@ -68,3 +68,14 @@ it('a second restore finds the default volume of `quorate node`, fails, and name
   await paste(`RAFT_VOLUME_DIR=${await volumeFor('quorate node', cwd)} ${restore}`, cwd);
   await expect(paste(restore, cwd)).rejects.toThrow(/contains data.*\.quorate\/n1/s);
 });
+
+it('a restore writes nothing if the list of initial members lacks its node', async () => {
+  const cwd = temporaryFolder(onTestFinished);
+  const env = {
+    RAFT_NODE_ID: 'nl',
+    RAFT_INITIAL_MEMBERS: 'n1=127.0.0.1:9000',
+    RAFT_VOLUME_DIR: 'volume',
+  };
+  await expect(paste(restore, cwd, env)).rejects.toThrow('has n1, but not nl');
+  expect(await readdir(cwd)).toEqual([]);
+});

@@ -11,6 +11,7 @@ import type { Report } from './report.js';
  * @param address peer address of the node in the new cluster. Default: the address recorded in the snapshot
  */
 export async function restore(config: NodeConfig, file: string, address?: string): Promise<Report> {
+  checkListed(config);
   const name = file === '-' ? 'standard input' : file;
   const volume = `The volume is ${resolve(config.volumeDir)}.`;
   const restored = await RaftNode.restore({
@@ -31,6 +32,15 @@ export async function restore(config: NodeConfig, file: string, address?: string
       : `${config.id} is the first member of a new cluster, at ${restored.address}, with ${data}\n` +
         `Start this node. Then join nodes with empty volumes to it.\n`;
   return { facts: { id: config.id, ...restored }, text };
+}
+
+/** The listed nodes would bootstrap a cluster without the restored data. */
+function checkListed({ id, initialMembers }: NodeConfig): void {
+  const listed = initialMembers.map((member) => member.id);
+  if (listed.length === 0 || listed.includes(id)) return;
+  throw new Error(
+    `RAFT_INITIAL_MEMBERS has ${listed.join(', ')}, but not ${id}, so the new cluster would not get the data. Nothing was changed. Correct RAFT_NODE_ID or the list.`,
+  );
 }
 
 /** The list decides who founds the cluster. A node in it that no longer exists would keep all others waiting. */

@@ -89,8 +89,11 @@ export async function compareReplicas(
 async function ownHashAt(member: ComparedMember, index: number): Promise<StateHash> {
   const response = await member.hashAt(index);
   if (isSameNode(response, member)) return response;
-  const other = response.id === member.id ? 'A node with another volume' : response.id;
-  throw new Error(`${other} responded at its URL. Use a URL that leads only to this member.`);
+  const cause =
+    response.id === member.id
+      ? 'A node with another volume responded at its URL. If its volume was emptied, add it again. Otherwise use'
+      : `${response.id} responded at its URL. Use`;
+  throw new Error(`${cause} a URL that leads only to this member.`);
 }
 
 function verdictOn(hashes: readonly string[], members: number): Comparison['verdict'] {

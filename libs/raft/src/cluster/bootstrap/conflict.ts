@@ -34,7 +34,8 @@ export function describeConflict(
     case 'witness':
       return (
         `${id} does not serve, because its cluster has replaced the cluster ${other}, but that cluster has been seen with a leader since. ` +
-        'Both may have acknowledged writes, so decide whose data to keep. ' +
+        `If ${id} is only a copy, as in a restore drill, stop it. Otherwise ` +
+        'both may have acknowledged writes, so decide whose data to keep. ' +
         `To keep the new cluster, on each node that reports this: ${howToForget('the node', other)}. If the old cluster still serves, stop its nodes first. ` +
         `To keep the old data, ${recoverOld}. ` +
         'Then keep copies of the volumes of all nodes that still do not serve, start those with empty volumes, and add them.'

@@ -13,6 +13,7 @@ const bootMs: Span = [0, 1500];
 
 const leads = ({ process }: SimNode) => process?.core.role === 'leader';
 const hasStopped = ({ process }: SimNode) => process?.core.isRemoved === true;
+const lastTermOf = ({ process }: SimNode) => process?.core.log.lastTerm ?? 0;
 
 /** After a run, recovers one member as a new cluster, and checks which cluster serves. */
 export class TakeoverTrial {
@@ -46,14 +47,22 @@ export class TakeoverTrial {
   }
 
   /** All machines lose power, and the others boot after the recovered node has taken over. */
-  private async majorityReturns(address?: string): Promise<void> {
+  private async majorityReturns(movedTo?: string): Promise<void> {
     const { cluster, random } = this.context;
-    const successor = await this.takeOver(address);
+    const termBefore = Math.max(...this.others.map(lastTermOf));
+    const successor = await this.takeOver(movedTo);
+    // The old nodes dial a listed address only after the recorded one has failed, so they can elect
+    // a leader first. Both clusters must then stop.
+    const mayBothStop = () =>
+      movedTo !== undefined && this.others.some((node) => lastTermOf(node) > termBefore);
     for (const node of this.others) {
       cluster.world.timeline.after(random.between(bootMs), () => node.start());
     }
     await this.expect('the old nodes stop, and the recovered node leads', () => {
-      return this.others.every(hasStopped) && leads(successor);
+      return (
+        this.others.every(hasStopped) &&
+        (leads(successor) || (mayBothStop() && hasStopped(successor)))
+      );
     });
   }
 

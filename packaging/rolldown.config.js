@@ -4,7 +4,7 @@ import { builtinModules } from 'node:module';
 import { basename, join } from 'node:path';
 import { notices } from '../tools/rolldown/notices.js';
 import { program } from '../tools/rolldown/program.js';
-import { bundledTypes } from '../tools/rolldown/types.js';
+import { bundledTypes } from './bundled-types.js';
 import { borrowedTypes, entries, entriesWithBrowser, pathOf } from './entries.js';
 
 const dir = pathOf('built');

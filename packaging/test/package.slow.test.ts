@@ -1,7 +1,16 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { isBuiltin } from 'node:module';
 import { join, relative } from 'node:path';
 import { runInNewContext } from 'node:vm';
+import { gzipSync } from 'node:zlib';
 import { build } from 'rolldown';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import manifest from '../../package.json' with { type: 'json' };
@@ -52,6 +61,25 @@ it('`quorate/raft` loads no zod, although `quorate/embed` does', () => {
   expect(['raft', 'embed'].map(loadsZod)).toEqual(['false', 'true']);
 });
 
+it('`quorate/raft` needs no other package, and a bundle of it is small', async () => {
+  const input = join(project, 'library.js');
+  writeFileSync(input, "export * from 'quorate/raft';");
+  const { output } = await build({ input, platform: 'node', write: false });
+  const [{ code, imports, moduleIds }] = output;
+  expect(imports.filter((name) => !isBuiltin(name))).toEqual([]);
+  expect(moduleIds.filter((id) => /node_modules\/(?!quorate\/)/.test(id))).toEqual([]);
+  expect(gzipSync(code).length).toBeLessThan(360_000);
+});
+
+it('the package has no source map, and no module of an entry refers to one', () => {
+  expect(files.filter((file) => file.endsWith('.map'))).toEqual([]);
+  const modules = files.filter((file) => file.startsWith('built/') && !file.includes('/dist/'));
+  expect(modules).toContain('built/raft.js');
+  const refersToMap = (file: string) =>
+    readFileSync(join(installed, file), 'utf8').includes('sourceMappingURL');
+  expect(modules.filter(refersToMap)).toEqual([]);
+});
+
 it.each([manifest.bin.quorate, 'built/cli/bin/quorate.js'])(
   'on an older Node.js, %s names the version that it needs',
   (command) => {
@@ -71,6 +99,8 @@ it.each([manifest.bin.quorate, 'built/cli/bin/quorate.js'])(
 it('the package has the manuals, the files for deployments and the examples, without their tests', () => {
   expect(files).toEqual(
     expect.arrayContaining([
+      'README.md',
+      'LICENSE',
       'docs/reference/rest.md',
       'bench/README.md',
       'deploy/kubernetes.yaml',

@@ -13,7 +13,7 @@ test("each copy of the version equals the one in the root's package.json", () =>
   assert.deepEqual(outdated, [], `Run \`npm run version\` to update ${outdated.join(', ')}.`);
 });
 
-test('a new version reaches each manifest that has one, the embedded node, and each file that names the image', () => {
+test('a new version reaches the embedded node and each file that names the image, and no other manifest has one', () => {
   const copy = /^ {2}"version": "|quorate-node:\d/m;
   const files = repositoryFiles()
     .filter((file) => /\/package\.json$|^(deploy|docs)\//.test(file))

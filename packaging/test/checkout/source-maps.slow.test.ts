@@ -1,8 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { SourceMap, type SourceMapPayload, type SourceMapping } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
-import { userEnvironment } from '@quorate/test-kit';
 import ts from 'typescript';
 import { expect, it } from 'vitest';
 import { pathOf } from '../../entries.js';
@@ -57,14 +55,3 @@ it.each([
     expect(sourcesOf(name, declarations, '.d.ts')).toContain(pathOf(source));
   },
 );
-
-it("the library's own package has no source map, and no file that refers to one", () => {
-  const options = { cwd: pathOf('libs/raft'), env: userEnvironment, encoding: 'utf8' } as const;
-  const listing = execFileSync('npm', ['pack', '--dry-run', '--json'], options);
-  const files = listing.match(/(?<="path": ")[^"]+/g) ?? [];
-  expect(files).toContain('dist/index.js');
-  for (const file of files) {
-    expect(file).not.toMatch(/\.map$/);
-    expect(readFileSync(join(options.cwd, file), 'utf8'), file).not.toContain('sourceMappingURL');
-  }
-});

@@ -20,7 +20,7 @@ const privateComment = /^ *\/\*\*((?!\*\/).)*\*\/\n(?= *private (?!constructor))
  * @param {RegExp[]} packages that stay imports, like the modules of Node.js
  * @param {Record<string, string[]>} borrowed for an entry, the entries whose types it also exports
  */
-export const bundledTypes = (input, packages = [], borrowed = {}) => ({
+export const bundledTypes = (input, packages, borrowed) => ({
   name: 'bundled-types',
   async generateBundle(_options, scripts) {
     const types = await rollup({

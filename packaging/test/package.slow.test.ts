@@ -68,7 +68,7 @@ it('`quorate/raft` needs no other package, and a bundle of it is small', async (
   const [{ code, imports, moduleIds }] = output;
   expect(imports.filter((name) => !isBuiltin(name))).toEqual([]);
   expect(moduleIds.filter((id) => /node_modules\/(?!quorate\/)/.test(id))).toEqual([]);
-  expect(gzipSync(code).length).toBeLessThan(360_000);
+  expect(gzipSync(code).length).toBeLessThan(250_000);
 });
 
 it('the package has no source map, and no module of an entry refers to one', () => {

@@ -29,8 +29,8 @@ export class Turn {
   readonly groups: Group[] = [];
   /** The number of its groups that wait, plus one while it waits for turns outside its groups. */
   waitsFor = 0;
-  /** Whether the call was sent in the batch of the calls that it waits for. */
-  isFollower = false;
+  /** Whether the call was sent early, in the batch of the calls that it waits for. */
+  isChained = false;
   isOver = false;
   /** The number of the user's calls that share this turn. */
   callers = 1;

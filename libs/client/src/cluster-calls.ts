@@ -7,21 +7,18 @@ import {
   type MemberChange,
 } from '@quorate/contract';
 import { checkNames, checkOptions } from './arguments/check-options.js';
-import { closedError, must, needsServer, QuorateError } from './error.js';
+import { must, needsServer, QuorateError } from './error.js';
 import { wholeBody, type Download } from './http/download.js';
 import type { Endpoint, HttpRequest, Schema } from './http/endpoint.js';
-import { readQuery, targetOf } from './keys/key-call.js';
+import { readQuery } from './keys/key-call.js';
 import type { CallOptions, ChangeMembersOptions } from './options.js';
-import { laneOf } from './pacing/pacer.js';
-import type { CallTerms, Effect } from './routing/call.js';
+import type { CallTerms } from './routing/call.js';
 import type { KnownNode } from './routing/known-node.js';
 import type { Nodes } from './routing/nodes.js';
 import { callAlone, nodeRouter, type Router } from './routing/router.js';
 import type { Scope } from './scope/scope.js';
+import { effectOf, type ScopedCalls } from './scope/scoped-calls.js';
 import { maxTimeoutMs } from './time/pause.js';
-
-/** The short forms, which change something although they are sent with GET. */
-const changingPaths = /^\/(set|remove|join)\b/;
 
 const requestFields: readonly (keyof HttpRequest)[] = [
   'method',
@@ -53,6 +50,7 @@ export abstract class ClusterCalls {
     /** The default timeout of a call. */
     readonly timeoutMs: number,
     protected readonly scope: Scope,
+    protected readonly calls: ScopedCalls,
   ) {}
 
   /**
@@ -61,18 +59,18 @@ export abstract class ClusterCalls {
    */
   async status(options: CallOptions = {}): Promise<NodeStatus> {
     checkOptions('status', options);
-    return statusOf(this.router, 'first', this.terms(options));
+    return statusOf(this.router, 'first', this.calls.terms(options));
   }
 
   async members(options: CallOptions = {}): Promise<MemberList> {
     checkOptions('members', options);
-    return this.json({ path: '/members' }, MemberList, options);
+    return this.calls.json({ path: '/members' }, MemberList, options);
   }
 
   /** The status of each member, as that member reports it. */
   async memberStatuses(options: CallOptions = {}): Promise<MemberStatus[]> {
     checkOptions('memberStatuses', options);
-    return memberStatuses(this.nodes, this.router, this.terms(options));
+    return memberStatuses(this.nodes, this.router, this.calls.terms(options));
   }
 
   /** Applies the membership changes atomically. With `expectedIndex`, only if that is still the `configurationIndex`. */
@@ -83,7 +81,8 @@ export abstract class ClusterCalls {
     checkOptions('changeMembers', options);
     must(Array.isArray(changes), 'The changes must be a list.');
     const json = { changes, expectedIndex: options.expectedIndex };
-    return this.json({ method: 'POST', path: '/members/changes', json }, MembersChanged, options);
+    const request = { method: 'POST', path: '/members/changes', json } as const;
+    return this.calls.json(request, MembersChanged, options);
   }
 
   /** Without `to`, the voter with the most up-to-date log becomes the leader. Returns the old leader's status. */
@@ -91,7 +90,7 @@ export abstract class ClusterCalls {
     checkOptions('transferLeadership', options);
     must(typeof (to ?? '') === 'string', 'The new leader must be named by its id.');
     const request = { method: 'POST', path: '/leadership/transfer', query: { to } } as const;
-    return this.json(request, NodeStatus, options);
+    return this.calls.json(request, NodeStatus, options);
   }
 
   /**
@@ -132,10 +131,10 @@ export abstract class ClusterCalls {
     if (!this.nodes.isRemote) {
       const isPlainRead = effectOf(request) === 'read' && request.headers === undefined;
       if (!isPlainRead) throw needsServer('request() with a write or with headers');
-      return this.json(request, schema, options);
+      return this.calls.json(request, schema, options);
     }
     // With `fetch`, because the method, the headers and the body can be all that it accepts.
-    return this.#call(request, this.terms(options), async (node, signal) =>
+    return this.calls.request(request, this.calls.terms(options), async (node, signal) =>
       node.read(await node.send(request, signal), schema),
     );
   }
@@ -151,21 +150,15 @@ export abstract class ClusterCalls {
     return this.#download(request, options, ({ headers }) => ({ headers }));
   }
 
-  protected json<T>(request: HttpRequest, schema: Schema<T>, options: CallOptions): Promise<T> {
-    return this.#call(request, this.terms(options), (node, signal) =>
-      node.json(request, schema, signal),
-    );
-  }
-
   #download<Head>(
     request: HttpRequest,
     options: CallOptions,
     headOf: (response: Response, node: Endpoint) => Head,
   ): Promise<Head & Pick<Download, 'body'>> {
     // A healthy node is silent while it takes a snapshot, and a second request would wait for another snapshot.
-    const terms = { ...this.terms(options), waitMs: maxTimeoutMs };
+    const terms = { ...this.calls.terms(options), waitMs: maxTimeoutMs };
     const outcome = effectOf(request) === 'read' ? 'not-applied' : 'unknown';
-    return this.#call(request, terms, async (node, signal) => {
+    return this.calls.request(request, terms, async (node, signal) => {
       const response = await node.send(request, signal);
       const head = headOf(response, node);
       return {
@@ -174,30 +167,6 @@ export abstract class ClusterCalls {
       };
     });
   }
-
-  #call<T>(
-    request: HttpRequest,
-    terms: CallTerms,
-    send: (node: KnownNode, signal: AbortSignal) => Promise<T>,
-  ): Promise<T> {
-    const way = {
-      // Each node has its own history, so the order of the given URLs chooses the node.
-      target: request.path === '/history' ? 'first' : targetOf(request.query),
-      effect: effectOf(request),
-      lane: laneOf(request),
-    };
-    return callAlone(this.router, way, terms, send);
-  }
-
-  protected terms({ timeoutMs = this.timeoutMs, signal }: CallOptions): CallTerms {
-    if (this.scope.isClosed) throw closedError();
-    must(timeoutMs > 0, 'timeoutMs must be a number of milliseconds above 0.');
-    return { timeoutMs: Math.min(timeoutMs, maxTimeoutMs), signal };
-  }
-}
-
-function effectOf({ method = 'GET', path }: HttpRequest): Effect {
-  return method === 'GET' && !changingPaths.test(path) ? 'read' : 'write';
 }
 
 /** @throws QuorateError `invalid-argument` */

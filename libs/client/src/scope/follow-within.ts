@@ -1,4 +1,4 @@
-import { plainOptions } from '../arguments/check-options.js';
+import { checkNames, checkOptions, plainOptions } from '../arguments/check-options.js';
 import { closedError } from '../error.js';
 import { Entry } from '../keys/entry.js';
 import type { WatchOptions } from '../options.js';
@@ -25,6 +25,26 @@ export async function* followWithin(
     }
   } finally {
     release();
+  }
+}
+
+/** Checks the arguments of `watch`, and yields single events until the scope or the signal ends. */
+export async function* eventsWithin(
+  scope: Scope,
+  watches: Watches,
+  watched: Watched,
+  options: WatchOptions,
+  ended: AbortSignal,
+): AsyncGenerator<WatchEvent, void> {
+  checkOptions('watch', options);
+  if (typeof watched === 'object') {
+    checkNames('the first argument of watch', watched, ['prefix', 'key', 'lock']);
+  }
+  for await (const events of followWithin(scope, watches, watched, options, ended)) {
+    for (const event of events) {
+      if (scope.isClosed || options.signal?.aborted === true) return;
+      yield event;
+    }
   }
 }
 

@@ -32,10 +32,7 @@ function rangeQuery(scope: Scope, prefix: string, options: CountOptions) {
 }
 
 export function countQuery(scope: Scope, prefix: string, options: CountOptions): Query {
-  const range = rangeQuery(scope, prefix, options);
-  // A node that would ignore `after` in a count refuses `reverse`, whatever its value.
-  const reverse = range.after === undefined ? undefined : range.reverse === true;
-  return { ...range, reverse, count: true };
+  return { ...rangeQuery(scope, prefix, options), count: true };
 }
 
 export async function* listPages(

@@ -16,7 +16,7 @@ export class FakeConnections {
   readonly channels: FakeChannel[] = [];
   /** The routes of the requests that have used `fetch`, each after its host name. */
   readonly fetched: string[] = [];
-  /** false for nodes of 0.16, which decline the hello. */
+  /** false for nodes that decline the hello, for example when they are low on memory. */
   knowsHello = true;
   /** The forgotten connections that are still in the pool of `fetch`, by host name. */
   readonly #forgotten = new Map<string, number>();

@@ -1,4 +1,5 @@
 import type { LogIndex } from './entry.js';
+import type { Leadership } from './leader-state.js';
 import type { Refusal } from './message.js';
 import type { RaftState } from './raft-state.js';
 import type { ReadTicket } from './read-index-queue.js';
@@ -10,24 +11,31 @@ import { broadcastHeartbeat, confirmedReads, sendHeartbeats } from './replicatio
  */
 export function answerReads(raft: RaftState): void {
   const { leadership } = raft;
-  if (leadership === null || leadership.reads.count === 0) return;
-  if (raft.commitIndex < leadership.termStart) return;
-  const { reads, progress } = leadership;
-  if (reads.wantsRound(raft.now)) {
-    reads.startRound(raft.commitIndex, raft.now);
-    if (reads.fastFollowers === null) broadcastHeartbeat(raft);
-    else sendHeartbeats(raft, reads.fastFollowers);
+  if (leadership === null || raft.commitIndex < leadership.termStart) return;
+  // Later rounds may be confirmed too, and reads that arrived meanwhile need the next round.
+  while (leadership.reads.count > 0) {
+    if (leadership.reads.wantsRound(raft.now)) startRound(raft, leadership);
+    if (!finishRound(raft, leadership)) return;
   }
+}
+
+/** Gives the waiting reads the commit index, and asks the followers to confirm the leadership. */
+function startRound(raft: RaftState, { reads }: Leadership): void {
+  reads.startRound(raft.commitIndex, raft.now);
+  if (reads.fastFollowers === null) broadcastHeartbeat(raft);
+  else sendHeartbeats(raft, reads.fastFollowers);
+}
+
+/** Responds to the reads of the oldest round. Returns false if no quorum has confirmed it yet. */
+function finishRound(raft: RaftState, { reads, progress }: Leadership): boolean {
   const round = reads.finishRound(confirmedReads(raft));
-  if (round === null) return;
+  if (round === null) return false;
   const { index, position } = round;
   const followers = [...progress.values()].filter(({ readPosition }) => readPosition >= position);
-  reads.confirmedBy(
-    followers.map(({ id }) => id),
-    raft.now,
-  );
+  const ids = followers.map(({ id }) => id);
+  reads.confirmedBy(ids, raft.now);
   for (const ticket of round.tickets) answerRead(raft, ticket, { refusal: null, index });
-  answerReads(raft);
+  return true;
 }
 
 /** Sends the read index or a rejection to the caller, through its follower if the read was forwarded. */

@@ -5,7 +5,7 @@ import { HostedNode } from '@quorate/test-kit/clusters/hosted-node';
 import { seededRandom } from '@quorate/test-kit/properties';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { clientKinds, patientMs } from './client-kinds.js';
-import { mixAllCalls } from './mixed-calls.js';
+import { mixAllCalls, watchCountsOf } from './mixed-calls.js';
 import { compareRandomCalls } from './random-calls.js';
 
 let url: string;
@@ -31,10 +31,13 @@ describe.each([...kinds, ['one node', oneNode]])('the client of %s', (_, open) =
   ])('gives unawaited calls %s the results of a Map', async (_when, chance) => {
     const random = seededRandom();
     const pause = () => (random() < chance ? setImmediate() : undefined);
-    expect(await compareRandomCalls(newClient(), 400, random, pause)).toEqual({
+    const db = newClient();
+    const violation = watchCountsOf(db);
+    expect(await compareRandomCalls(db, 400, random, pause)).toEqual({
       difference: null,
       errors: [],
     });
+    expect(violation()).toBeNull();
   });
 
   it('keeps the order of calls whose large values need several responses', async () => {

@@ -12,6 +12,8 @@ import { Queue, Worker } from 'bullmq';
 import session, { type SessionData } from 'express-session';
 import { expect } from 'vitest';
 import type { Nodes } from '../../../libs/client/dist/routing/nodes.js';
+import type { CallOrder } from '../../../libs/client/src/ordering/call-order.js';
+import { watchCounts } from '../../../libs/client/src/test/order-counts.js';
 import { lost, type OpenClient } from './client-kinds.js';
 import { compareRandomCalls } from './random-calls.js';
 
@@ -143,6 +145,11 @@ const workloads = { keys, watchedCounter, slowUpdates, locks, jobs, bullJobs, me
 /** The client can retry these requests. All others are only delayed. */
 const repeatable = /^(POST \/batch|GET \/kv|(POST|DELETE) \/locks)$/;
 
+/** Checks the client's counts after each step, and returns a function that reports a violation. */
+export function watchCountsOf(client: Client): () => string | null {
+  return watchCounts(Reflect.get(client, 'keys') as CallOrder);
+}
+
 /** Runs all workloads together on one client. With an even seed, messages are lost and delayed. */
 export async function mixAllCalls(open: OpenClient, seed: number): Promise<void> {
   const random = new Random(seed);
@@ -157,6 +164,7 @@ export async function mixAllCalls(open: OpenClient, seed: number): Promise<void>
     if (seed % 2 === 0) await disturb(route);
     return response;
   });
+  const violation = watchCountsOf(client);
   // A client that no node has ever reported to takes a lost request for a wrong URL.
   const { given } = nodesOf(client) as Nodes;
   await until('a node has reported', async () => {
@@ -173,4 +181,6 @@ export async function mixAllCalls(open: OpenClient, seed: number): Promise<void>
     'reason' in one ? `${names[at]}: ${String(one.reason)}` : [],
   );
   expect(failures, failures.join()).toEqual([]);
+  await client.close();
+  expect(violation()).toBeNull();
 }

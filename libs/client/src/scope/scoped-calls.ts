@@ -1,6 +1,5 @@
 import type { Removed, Written } from '@quorate/contract';
 import { checkOptions } from '../arguments/check-options.js';
-import type { CallName } from '../arguments/known-options.js';
 import { abortedError, closedError, must, QuorateError } from '../error.js';
 import type { HttpRequest, Schema } from '../http/endpoint.js';
 import type { Query } from '../http/urls.js';
@@ -41,6 +40,8 @@ import type { Scope } from './scope.js';
 /** The short forms, which change something although they are sent with GET. */
 const changingPaths = /^\/(set|remove|join)\b/;
 
+type ReadCall = 'get' | 'getJson' | 'getBytes' | 'getEntry';
+
 /**
  * Starts the calls of one client, with its prefix and its default timeout, until it closes. A call
  * on keys goes to the call order, and any other request goes to the router.
@@ -66,7 +67,7 @@ export class ScopedCalls {
     if (options.signal?.aborted === true) throw abortedError(options.signal);
   }
 
-  async read(call: CallName, key: string, options: ReadOptions = {}): Promise<Entry | null> {
+  async read(call: ReadCall, key: string, options: ReadOptions = {}): Promise<Entry | null> {
     checkOptions(call, options);
     if (this.cannotExist(key)) {
       this.checkUsable(options);

@@ -13,7 +13,7 @@ const exemptSources = new Set([
   'apps/cli/src/completion.ts',
   'apps/cli/src/init/settings.ts',
   'apps/cli/src/init/tokens-file.ts',
-  'libs/settings/src/config-file.ts',
+  'libs/settings/src/hosts/config-file.ts',
   'apps/node/src/metrics/exposition.ts',
   'libs/addons/job-admin/src/metrics.ts',
   'tools/rolldown/notices.js',

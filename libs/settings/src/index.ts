@@ -1,19 +1,19 @@
 // The rules by which `quorate node`, `embed`, `fromEnvironment` and `serve` read their settings.
 
-export { type Config, readConfig } from './config.js';
-export { ConfigError } from './config-error.js';
+export { type Config, readConfig } from './hosts/config.js';
+export { ConfigError } from './parse/config-error.js';
 export {
   type OfflineConfig,
   readNodeConfig,
   readOfflineConfig,
   splitConfigOption,
   variablesIn,
-} from './config-file.js';
-export { describedVariables } from './descriptions.js';
-export { readEmbeddedConfig } from './embedded-config.js';
-export type { Endpoint } from './endpoints.js';
-export { fromEnvironment, fromEnvironmentWithoutPort, sourceOf } from './from-environment.js';
-export { isHost, parseMemberList } from './member-list.js';
+} from './hosts/config-file.js';
+export { describedVariables } from './parse/descriptions.js';
+export { readEmbeddedConfig } from './hosts/embedded-config.js';
+export type { Endpoint } from './rules/endpoints.js';
+export { fromEnvironment, fromEnvironmentWithoutPort, sourceOf } from './hosts/from-environment.js';
+export { isHost, parseMemberList } from './parse/member-list.js';
 export {
   describeMemory,
   historyBytes,
@@ -22,12 +22,12 @@ export {
   memoryOfProcess,
   type MemoryPlan,
   planMemory,
-} from './memory.js';
-export type { NodeConfig } from './node-config.js';
-export { checkPorts } from './open-ports.js';
-export { lonePlacement, peerTransport, storesOf } from './placement.js';
-export { readServedVariables, servedConfigOf } from './served-config.js';
-export { ownUrl, type ServerConfig } from './server-config.js';
+} from './rules/memory.js';
+export type { NodeConfig } from './rules/node-config.js';
+export { checkPorts } from './rules/open-ports.js';
+export { lonePlacement, peerTransport, storesOf } from './hosts/placement.js';
+export { readServedVariables, servedConfigOf } from './hosts/served-config.js';
+export { ownUrl, type ServerConfig } from './rules/server-config.js';
 export {
   type Each,
   fileError,
@@ -38,7 +38,7 @@ export {
   readPeerPems,
   readPem,
   readPems,
-} from './tls-files.js';
+} from './rules/tls-files.js';
 export {
   digestOf,
   digestOfAll,
@@ -47,5 +47,5 @@ export {
   type Token,
   type TokenLine,
   tokensLeftIn,
-} from './tokens/parse-tokens.js';
-export type { LogFormat, LogLevel } from './variables.js';
+} from './parse/tokens/parse-tokens.js';
+export type { LogFormat, LogLevel } from './parse/variables.js';

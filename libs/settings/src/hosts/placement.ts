@@ -10,8 +10,8 @@ import {
   type Transport,
 } from '@quorate/raft';
 import { refusal } from '@quorate/raft/internals';
-import { recordingPurpose } from './lone-volume.js';
-import type { NodeConfig } from './node-config.js';
+import { recordingPurpose } from '../rules/lone-volume.js';
+import type { NodeConfig } from '../rules/node-config.js';
 
 /** The stores for the log and the snapshots of a node. */
 export function storesOf({ volumeDir, purpose }: NodeConfig) {

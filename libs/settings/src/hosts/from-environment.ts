@@ -9,14 +9,14 @@ import {
   warn,
 } from '@quorate/raft/internals';
 import { applicationConfigOf } from './application-config.js';
-import { plainVariables } from './application-variables.js';
-import { ConfigError } from './config-error.js';
-import type { NodeConfig } from './node-config.js';
-import { checkPeerPort } from './open-ports.js';
+import { plainVariables } from '../parse/application-variables.js';
+import { ConfigError } from '../parse/config-error.js';
+import type { NodeConfig } from '../rules/node-config.js';
+import { checkPeerPort } from '../rules/open-ports.js';
 import { lonePlacement, peerTransport, storesOf } from './placement.js';
-import { readVariables } from './read-variables.js';
-import { peerFiles, readPeerPems } from './tls-files.js';
-import { isOfNode, settingNames } from './variables.js';
+import { readVariables } from '../parse/read-variables.js';
+import { peerFiles, readPeerPems } from '../rules/tls-files.js';
+import { isOfNode, settingNames } from '../parse/variables.js';
 
 /** The settings from which `fromEnvironment` has created a transport. */
 interface Source {

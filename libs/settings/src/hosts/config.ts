@@ -1,11 +1,16 @@
 import type { LimitSize } from '@quorate/contract';
-import { volumeFolders } from './default-volume.js';
-import { memoryOfProcess, memoryWarnings, planMemory, type MemoryPlan } from './memory.js';
-import { type NodeConfig, nodeConfigOf } from './node-config.js';
-import { listedAddress } from './peer-endpoint.js';
-import { type Environment, readVariables, rejectFaults, type Variables } from './read-variables.js';
-import { type ServerConfig, serverConfigOf } from './server-config.js';
-import type { LogFormat, LogLevel, Values } from './variables.js';
+import { volumeFolders } from '../rules/default-volume.js';
+import { memoryOfProcess, memoryWarnings, planMemory, type MemoryPlan } from '../rules/memory.js';
+import { type NodeConfig, nodeConfigOf } from '../rules/node-config.js';
+import { listedAddress } from '../rules/peer-endpoint.js';
+import {
+  type Environment,
+  readVariables,
+  rejectFaults,
+  type Variables,
+} from '../parse/read-variables.js';
+import { type ServerConfig, serverConfigOf } from '../rules/server-config.js';
+import type { LogFormat, LogLevel, Values } from '../parse/variables.js';
 
 /** The settings of a node with the store. */
 export interface Config extends NodeConfig, ServerConfig {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { parseSize } from '@quorate/contract';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { readConfig } from './config.js';
+import { readConfig } from '../hosts/config.js';
 import { memoryOfProcess, planMemory } from './memory.js';
 
 const MIB = 2 ** 20;
@@ -44,7 +44,10 @@ test('the heap limit leaves out the space for new objects if a flag sets the res
 });
 
 test('the default quotas and budgets are those in the manual', () => {
-  const page = readFileSync(new URL('../../../docs/reference/memory.md', import.meta.url), 'utf8');
+  const page = readFileSync(
+    new URL('../../../../docs/reference/memory.md', import.meta.url),
+    'utf8',
+  );
   const rows = [...page.matchAll(/^\| (\d+ .iB) +\| (\d+ .iB) +\| (\d+ .iB) /gm)];
   expect(rows.length).toBeGreaterThan(3);
   for (const row of rows) {

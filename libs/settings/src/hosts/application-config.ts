@@ -1,8 +1,8 @@
-import { ConfigError } from './config-error.js';
-import { volumeFolders } from './default-volume.js';
-import { loneClusterFault, purposeOf } from './lone-volume.js';
-import { type NodeConfig, nodeConfigOf } from './node-config.js';
-import type { Variables } from './read-variables.js';
+import { ConfigError } from '../parse/config-error.js';
+import { volumeFolders } from '../rules/default-volume.js';
+import { loneClusterFault, purposeOf } from '../rules/lone-volume.js';
+import { type NodeConfig, nodeConfigOf } from '../rules/node-config.js';
+import type { Variables } from '../parse/read-variables.js';
 
 const noListWarning =
   'RAFT_INITIAL_MEMBERS is not set, so with an empty volume this node serves nothing until a cluster adds it. To bootstrap a cluster, ' +

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { freePorts, temporaryFolder } from '@quorate/test-kit';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { Authority } from '../../raft/src/transport/test/certificates.js';
-import { n2, recorder, startN1 } from '../../raft/src/transport/test/wire.js';
+import { Authority } from '../../../raft/src/transport/test/certificates.js';
+import { n2, recorder, startN1 } from '../../../raft/src/transport/test/wire.js';
 import { fromEnvironment } from './from-environment.js';
 
 /** n2 comes from variables. Its CA file has two CAs without a line break between them, and the second has signed n1. */

@@ -1,5 +1,5 @@
 import { formatAddress, type HostAndPort, parseAddress } from '@quorate/raft/internals';
-import type { Values } from './variables.js';
+import type { Values } from '../parse/variables.js';
 
 /** Where this node listens for peers, and where they connect to it. The defaults come from its entry in the list of initial members. */
 export function peerEndpoint(values: Values) {

@@ -1,9 +1,13 @@
-import { type GivenVariables, plainVariables, withOverrides } from './application-variables.js';
-import { ConfigError } from './config-error.js';
-import { checkHttpPort } from './open-ports.js';
-import { readVariables, type Variables } from './read-variables.js';
-import { type ServerConfig, serverConfigOf } from './server-config.js';
-import { isOfServer, settingNames } from './variables.js';
+import {
+  type GivenVariables,
+  plainVariables,
+  withOverrides,
+} from '../parse/application-variables.js';
+import { ConfigError } from '../parse/config-error.js';
+import { checkHttpPort } from '../rules/open-ports.js';
+import { readVariables, type Variables } from '../parse/read-variables.js';
+import { type ServerConfig, serverConfigOf } from '../rules/server-config.js';
+import { isOfServer, settingNames } from '../parse/variables.js';
 
 /**
  * Reads the variables of a server whose node the application configures. The node's own variables,

@@ -1,6 +1,6 @@
 import { isLoopback } from '@quorate/contract';
 import type { NodeConfig } from './node-config.js';
-import { rejectFaults, type Variables } from './read-variables.js';
+import { rejectFaults, type Variables } from '../parse/read-variables.js';
 import type { ServerConfig } from './server-config.js';
 
 type Unknown = Variables['unknown'];

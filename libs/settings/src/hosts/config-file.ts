@@ -3,14 +3,14 @@ import { dirname, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { decodeText, meantPath, readTextFile } from '@quorate/system';
 import { type Config, type LogConfig, logConfigOf, readConfig } from './config.js';
-import { ConfigError } from './config-error.js';
-import { readValue } from './config-value.js';
-import { folderInUse, volumeFolders } from './default-volume.js';
-import { type NodeConfig, nodeConfigOf } from './node-config.js';
-import { readVariables } from './read-variables.js';
-import { shortenedNames } from './unknown-variables.js';
-import { isPathVariable } from './values.js';
-import { isOfNode } from './variables.js';
+import { ConfigError } from '../parse/config-error.js';
+import { readValue } from '../parse/config-value.js';
+import { folderInUse, volumeFolders } from '../rules/default-volume.js';
+import { type NodeConfig, nodeConfigOf } from '../rules/node-config.js';
+import { readVariables } from '../parse/read-variables.js';
+import { shortenedNames } from '../parse/unknown-variables.js';
+import { isPathVariable } from '../parse/values.js';
+import { isOfNode } from '../parse/variables.js';
 
 /** Takes `--config FILE` out of the arguments. */
 export function splitConfigOption(args: readonly string[]) {

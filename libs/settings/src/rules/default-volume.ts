@@ -1,10 +1,10 @@
 // The volume of a node without `RAFT_VOLUME_DIR`.
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { ConfigError } from './config-error.js';
-import { rejectFaults, type Variables } from './read-variables.js';
-import { hasPrefix, pathSuffix } from './unknown-variables.js';
-import { defaults } from './variables.js';
+import { ConfigError } from '../parse/config-error.js';
+import { rejectFaults, type Variables } from '../parse/read-variables.js';
+import { hasPrefix, pathSuffix } from '../parse/unknown-variables.js';
+import { defaults } from '../parse/variables.js';
 
 /** The folders that contain the default volumes. Each volume has its node's id as its name. */
 export const volumeFolders = { node: '.quorate', application: '.quorate-state' };

@@ -2,9 +2,9 @@ import { homedir } from 'node:os';
 import { defaultElections, defaultLimits, defaultTiming } from '@quorate/raft/internals';
 import { describe, expect, it } from 'vitest';
 import { readConfig } from './config.js';
-import { ConfigError } from './config-error.js';
+import { ConfigError } from '../parse/config-error.js';
 import { fromEnvironment } from './from-environment.js';
-import { defaults } from './variables.js';
+import { defaults } from '../parse/variables.js';
 
 const read = (env: NodeJS.ProcessEnv) => readConfig(env, false);
 

@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { isUnspecified, parseAddress } from '@quorate/raft/internals';
 import { isFor } from './tls-files.js';
-import type { Values } from './variables.js';
+import type { Values } from '../parse/variables.js';
 
 /** The address on which a server listens, and the host that others use to reach it. */
 export interface Endpoint {

@@ -1,6 +1,6 @@
 import type { RaftNodeOptions } from '@quorate/raft';
-import type { Variables } from './read-variables.js';
-import type { SettingName, Values } from './variables.js';
+import type { Variables } from '../parse/read-variables.js';
+import type { SettingName, Values } from '../parse/variables.js';
 
 /** The library's options that variables can set. */
 export type NodeTuning = Pick<

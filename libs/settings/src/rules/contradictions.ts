@@ -2,7 +2,7 @@ import { isLoopback } from '@quorate/contract';
 import { allowedPeersFault, formatAddress, isUnspecified } from '@quorate/raft/internals';
 import { httpEndpoint } from './endpoints.js';
 import { listedAddress, peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
-import type { Values } from './variables.js';
+import type { Values } from '../parse/variables.js';
 
 /** Errors that concern more than one variable of a Raft node. */
 export function nodeContradictions(values: Values): string[] {

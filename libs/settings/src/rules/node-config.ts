@@ -5,9 +5,9 @@ import { checkDefaultVolume } from './default-volume.js';
 import { type PeerEndpoint, portWarnings } from './endpoints.js';
 import type { Purpose } from './lone-volume.js';
 import { peerEndpoint, peerTlsPaths } from './peer-endpoint.js';
-import { rejectFaults, type Variables } from './read-variables.js';
+import { rejectFaults, type Variables } from '../parse/read-variables.js';
 import { type NodeTuning, tuningOf } from './tuning.js';
-import { volumeDirOf } from './volume-dir.js';
+import { volumeDirOf } from '../parse/volume-dir.js';
 
 /** The settings of a Raft node. They are the same with and without the store. */
 export interface NodeConfig {

@@ -6,8 +6,8 @@ import { join, resolve } from 'node:path';
 import type { LogStore } from '@quorate/raft';
 import { identityPath, storageFault } from '@quorate/raft/internals';
 import { plainValue } from '@quorate/system';
-import { isAlone } from './application-variables.js';
-import type { Variables } from './read-variables.js';
+import { isAlone } from '../parse/application-variables.js';
+import type { Variables } from '../parse/read-variables.js';
 
 /** What the variables of an application say about the purpose of its volume. */
 export interface Purpose {

@@ -2,9 +2,9 @@ import { withoutFinalDot } from '@quorate/http';
 import { formatAddress } from '@quorate/raft/internals';
 import { serverContradictions } from './contradictions.js';
 import { type Endpoint, httpEndpoint } from './endpoints.js';
-import { isHost } from './member-list.js';
-import { rejectFaults, type Variables } from './read-variables.js';
-import type { Values } from './variables.js';
+import { isHost } from '../parse/member-list.js';
+import { rejectFaults, type Variables } from '../parse/read-variables.js';
+import type { Values } from '../parse/variables.js';
 
 /** The settings of a node's HTTP server. They are the same with and without the store. */
 export interface ServerConfig {

@@ -1,9 +1,9 @@
 import { applicationConfigOf } from './application-config.js';
-import { type GivenVariables, withOverrides } from './application-variables.js';
+import { type GivenVariables, withOverrides } from '../parse/application-variables.js';
 import { type Config, withStore } from './config.js';
-import { nodeConfigOf } from './node-config.js';
-import { readVariables } from './read-variables.js';
-import { isOfNode, isOfServer } from './variables.js';
+import { nodeConfigOf } from '../rules/node-config.js';
+import { readVariables } from '../parse/read-variables.js';
+import { isOfNode, isOfServer } from '../parse/variables.js';
 
 /** The options of `embed` that decide which variables it reads. */
 interface EmbedChoices {

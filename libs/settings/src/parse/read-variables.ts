@@ -35,17 +35,10 @@ export function readVariables(
   env: Environment,
   { isRead = () => true, isApplication = false, meant = [] }: Reader = {},
 ): Variables {
-  // A file's byte order mark becomes a part of its first name.
-  const trimmed = Object.keys(env).filter((name) => !(name.trim() in env));
-  const named = { ...Object.fromEntries(trimmed.map((name) => [name.trim(), env[name]])), ...env };
-  const set = Object.fromEntries(
-    Object.entries(named).filter(
-      (entry): entry is [string, string] =>
-        entry[1] !== undefined &&
-        entry[0] === entry[0].trim() &&
-        (isSetting(entry[0]) ? isRead(entry[0]) : !isApplication || hasPrefix(entry[0])),
-    ),
-  );
+  const { named, trimmed } = withTrimmedNames(env);
+  const isRelevant = (name: string) =>
+    isSetting(name) ? isRead(name) : !isApplication || hasPrefix(name);
+  const set = pickDefined(named, isRelevant);
   const texts = isApplication ? withoutBlanks(set) : set;
   // The nodes of a local cluster inherit the variables of a developer's shell.
   const isSupervised = !isApplication && texts.QUORATE_SUPERVISED === 'on';
@@ -53,7 +46,21 @@ export function readVariables(
   if (misses.length > 0) throw new ConfigError(misses);
   const unknown = unknownVariables(texts, meant);
   const values = parseValues(texts, unknown);
-  return { texts, values, unknown, trimmed: trimmed.map((name) => name.trim()) };
+  return { texts, values, unknown, trimmed };
+}
+
+/** A file's byte order mark becomes a part of its first name. An exact name takes precedence. */
+function withTrimmedNames(env: Environment) {
+  const padded = Object.keys(env).filter((name) => !(name.trim() in env));
+  const renamed = padded.map((name) => [name.trim(), env[name]] as const);
+  const exact = Object.entries(env).filter(([name]) => name === name.trim());
+  const named: Environment = Object.fromEntries([...renamed, ...exact]);
+  return { named, trimmed: renamed.map(([name]) => name) };
+}
+
+function pickDefined(env: Environment, isPicked: (name: string) => boolean): Texts {
+  const picked = Object.entries(env).filter(([name, text]) => text !== undefined && isPicked(name));
+  return Object.fromEntries(picked) as Texts;
 }
 
 /** Adds the warnings about unknown names, which may show the cause. @throws ConfigError */

@@ -13,6 +13,7 @@ await runTool(async () => {
   const { port } = await optionsOf(args);
   const page = await serveSources(`http://127.0.0.1:${port}`);
   say(`The dashboard with hot reload: ${page.resolvedUrls.local[0]}`);
+  say('The nodes do not reload. For a node that does, run `npx nx serve node` instead.');
   try {
     return await supervise(args);
   } finally {

@@ -1,0 +1,11 @@
+// Builds the node and runs it. `nx serve node` restarts this program when a source file changes.
+// `nx watch` would need Nx's daemon, which is disabled in containers, and outlives the command.
+import { run } from './lib/child.mjs';
+import { runTool } from './lib/workspace.mjs';
+
+await runTool(async () => {
+  const build = ['build', 'node', '--output-style=static-failures-only'];
+  const code = await run('nx', build, { env: { NX_DAEMON: 'false' } });
+  if (code !== 0) return code;
+  return run(process.execPath, ['apps/node/dist/main.js', ...process.argv.slice(2)]);
+});

@@ -1,3 +1,4 @@
+/** In the order of their tabs. The types demand a loader and a chord in `app/` for each page. */
 export const pages = ['cluster', 'nodes', 'data', 'metrics'] as const;
 export type Page = (typeof pages)[number];
 

@@ -4,7 +4,8 @@ import { run } from './lib/child.mjs';
 import { runTool } from './lib/workspace.mjs';
 
 await runTool(async () => {
-  const build = ['build', 'node', '--output-style=static-failures-only'];
+  // Unlike `nx build`, `run-many` hides the list of files that the bundler prints.
+  const build = ['run-many', '-t', 'build', '-p', 'node', '--output-style=static-failures-only'];
   const code = await run('nx', build, { env: { NX_DAEMON: 'false' } });
   if (code !== 0) return code;
   return run(process.execPath, ['apps/node/dist/main.js', ...process.argv.slice(2)]);

@@ -40,7 +40,7 @@ it('`nx serve node` rebuilds and restarts the node after a change of the node or
   for (const [index, folder] of [ofNode, ofLibrary, ofAddon].entries()) {
     mkdirSync(join(cwd, folder, 'new'));
     await started(index + 2);
-    expect(count('nx build node')).toBeGreaterThanOrEqual(index + 2);
+    expect(count('-t build -p node')).toBeGreaterThanOrEqual(index + 2);
   }
   expect(await (await fetch(`${url}/get?key=a`)).text()).toContain('kept');
 });

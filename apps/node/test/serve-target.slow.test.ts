@@ -12,8 +12,9 @@ const [ofNode, ofLibrary, ofAddon] = ['apps/node/src', 'libs/kv/src/store', 'lib
  */
 async function serve() {
   const cwd = temporaryFolder(onTestFinished);
-  for (const folder of [ofNode, ofLibrary, ofAddon])
+  for (const folder of [ofNode, ofLibrary, ofAddon]) {
     mkdirSync(join(cwd, folder), { recursive: true });
+  }
   symlinkSync(join(import.meta.dirname, '../../../tools'), join(cwd, 'tools'));
   const nx = `#!/bin/sh\necho "nx $*"\ntest ! -e '${cwd}/${ofNode}/broken'\n`;
   writeFileSync(join(cwd, 'nx'), nx, { mode: 0o755 });
@@ -26,7 +27,7 @@ async function serve() {
   };
   const { command } = manifest.nx.targets.serve;
   const program = new Program('sh', ['-c', command], { cwd, env, detached: true });
-  onTestFinished(async () => void (await program.stop()));
+  onTestFinished(() => program[Symbol.asyncDispose]());
   const count = (text: string) => program.output.split(text).length - 1;
   const started = (times: number) =>
     program.until(`the node has started ${times} times`, () => count('election won') >= times);

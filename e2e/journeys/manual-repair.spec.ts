@@ -33,7 +33,10 @@ const run = (commands: string, variables = {}) =>
     env: { ...userEnvironment, ...variables },
   });
 
-/** Each call of the result opens the dialog, reads the next step, closes it, and returns the commands. */
+/**
+ * Each call of the result opens the dialog, reads the next step, closes it, and returns the
+ * commands.
+ */
 function stepsOn(page: Page) {
   const dialog = page.getByRole('dialog');
   let read = 0;

@@ -15,7 +15,9 @@ beforeAll(async () => {
   await writeFile(backup, app.node.exportSnapshot());
 });
 
-/** Tries a restore that names no volume, and returns the volume that its error gives this reader. */
+/**
+ * Tries a restore that names no volume, and returns the volume that its error gives this reader.
+ */
 async function volumeFor(reader: string, cwd: string, env = {}): Promise<string> {
   const error = await paste(restore, cwd, env).then(() => '', String);
   expect(error).toContain('Set RAFT_VOLUME_DIR');

@@ -59,7 +59,9 @@ export function ifWiped(node: NodeView, view: ClusterView): AfterWipe {
   return { outcome: isUnsure ? 'may-be-last' : 'data-lost', ...facts };
 }
 
-/** A cluster that was bootstrapped under the same names has none of the data, and is no successor. */
+/**
+ * A cluster that was bootstrapped under the same names has none of the data, and is no successor.
+ */
 function isReplaced(node: NodeView, { nodes, leadership }: ClusterView): boolean {
   const held = clusterInVolume(node);
   const { clusterId, firstClusterId } = nodes.find(({ leads }) => leads)?.status ?? {};

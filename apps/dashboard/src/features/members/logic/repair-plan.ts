@@ -10,7 +10,9 @@ export const RepairPlan = z.object({
   members: z.array(Member).readonly(),
   /** The members that get an empty volume. */
   emptied: z.array(z.string()),
-  /** For a recovery: the cluster that has lost its quorum, and the members whose logs were compared. */
+  /**
+   * For a recovery: the cluster that has lost its quorum, and the members whose logs were compared.
+   */
   lost: z.object({ clusterId: z.string().nullable(), compared: z.array(z.string()) }).optional(),
 });
 export type RepairPlan = z.infer<typeof RepairPlan>;

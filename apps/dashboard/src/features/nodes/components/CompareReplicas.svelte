@@ -45,7 +45,10 @@
     comparison = compareReplicas(cluster.present.configuration.members.map(compared), sleep);
   }
 
-  /** The members that share each state. Empty unless all were compared, because the repair depends on that. */
+  /**
+   * The members that share each state. Empty unless all were compared, because the repair depends
+   * on that.
+   */
   function groupsOf({ members }: Comparison): string[][] {
     if (!members.every((member) => 'hash' in member)) return [];
     const groups = Map.groupBy(members, ({ hash }) => hash);

@@ -1,5 +1,5 @@
 # A node, the command `quorate`, the dashboard and the playground. Build it from the repository's root:
-#   docker build -f deploy/Dockerfile -t quorate-node:0.19.0 .
+#   docker build -f deploy/Dockerfile -t quorate-node:0.20.0 .
 FROM node:26-slim AS build
 WORKDIR /quorate
 COPY . .
@@ -13,7 +13,7 @@ RUN ln -s /quorate/built/cli/bin/quorate.js /usr/local/bin/quorate \
   && mkdir -m 700 /data && chown 1000:1000 /data
 VOLUME /data
 USER 1000:1000
-ENV HTTP_HOST=0.0.0.0 RAFT_HOST=0.0.0.0 RAFT_VOLUME_DIR=/data QUORATE_IMAGE=quorate-node:0.19.0
+ENV HTTP_HOST=0.0.0.0 RAFT_HOST=0.0.0.0 RAFT_VOLUME_DIR=/data QUORATE_IMAGE=quorate-node:0.20.0
 EXPOSE 8000 9000
 # The start period ends with the first success. It leaves time to load a large volume.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=10m CMD ["node", "/quorate/healthcheck.cjs"]

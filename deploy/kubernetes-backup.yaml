@@ -39,7 +39,7 @@ spec:
             seccompProfile: { type: RuntimeDefault }
           containers:
             - name: backup
-              image: quorate-node:0.19.0
+              image: quorate-node:0.20.0
               command:
                 [
                   quorate,

@@ -27,7 +27,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: restore
-      image: quorate-node:0.19.0
+      image: quorate-node:0.20.0
       command: [sleep, '86400']
       env:
         - { name: RAFT_NODE_ID, value: quorate-0 }

@@ -6,13 +6,12 @@ import { root } from '../lib/workspace.mjs';
 import { previousRelease } from './releases.mjs';
 import { temporaryFolder } from './temporary-folder.mjs';
 
-// After a release, package.json keeps its version until the next one starts.
-test('the previous release has the minor version of package.json, or the one before', () => {
+test('the previous release is the minor version before that of package.json', () => {
   const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const [major, minor] = version.split('.');
-  const before = `${major}.${minor - 1}`;
-  const remedy = `tools/test-kit/releases.mjs must name ${before} and its commit.`;
-  assert.ok([before, `${major}.${minor}`].includes(previousRelease.version), remedy);
+  const expected = `${major}.${minor - 1}`;
+  const remedy = `tools/test-kit/releases.mjs must name ${expected} and its commit.`;
+  assert.equal(previousRelease.version, expected, remedy);
 });
 
 test('a release that the Git history lacks gives an error with the cause and the remedy', async () => {

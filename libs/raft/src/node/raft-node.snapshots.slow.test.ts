@@ -246,7 +246,8 @@ describe('a node with a snapshot store', () => {
     const snapshots = new TestSnapshots();
     const broken = await cluster.open('n2', { stateMachine, snapshots, limits });
     const closed = expect(broken.node.closed).rejects.toThrow('unknown format');
-    await first.node.membership.add({ id: 'n2', address: 'n2:1' });
+    // The join fails too if the node stops before it has confirmed it.
+    await Promise.allSettled([first.node.membership.add({ id: 'n2', address: 'n2:1' })]);
     await closed;
   });
 });

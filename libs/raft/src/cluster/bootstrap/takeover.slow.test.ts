@@ -181,6 +181,11 @@ it('a node that is recovered by mistake yields, also after a restart during its 
   expect(old.flatMap((each) => eventsOf(each, 'founded-twice'))).toEqual([]);
 });
 
+/** A close waits for the real disk, so a fake clock that kept running could reach its timeout. */
+async function closeOn(clock: FakeClock, node: { close(): Promise<void> }): Promise<void> {
+  await Promise.all([node.close(), clock.pass(2000)]);
+}
+
 it('the time in which the event loop is blocked does not use up the wait', async () => {
   await stop(...old);
   await recover('n1');
@@ -192,7 +197,7 @@ it('the time in which the event loop is blocked does not use up the wait', async
   expect(recovered.node.status.term).toBe(term);
   await clock.pass(500);
   expect(recovered.node.status.term).toBe(term + 1);
-  await clock.meanwhile(recovered.node.close());
+  await closeOn(clock, recovered.node);
 });
 
 it('a restored node waits three seconds before it serves', async () => {
@@ -206,7 +211,7 @@ it('a restored node waits three seconds before it serves', async () => {
   const { role } = restored.node.status;
   await clock.pass(500);
   const roles = [role, restored.node.status.role];
-  await clock.meanwhile(restored.node.close());
+  await closeOn(clock, restored.node);
   expect(roles).toEqual(['follower', 'leader']);
 });
 
@@ -320,7 +325,7 @@ it('a copy stops asking at its former address when the original responds there',
   const copy = await start('n1', { ...stores, transport, clock });
   await probe.mock.results[0]!.value;
   await clock.pass(5000);
-  await clock.meanwhile(copy.node.close());
+  await closeOn(clock, copy.node);
   expect(probe.mock.calls).toEqual([['n1:1']]);
   await expectServes(old[0], 'next');
 });

@@ -1,10 +1,12 @@
 import { setImmediate } from 'node:timers/promises';
 import { embed } from '@quorate/embed';
 import { type KeyClient, type Load, measureCalls, value, writeEachKey } from '../load/load.js';
+import { entriesOf } from '../other-version.js';
 import { answerCalls } from './answer-calls.js';
 
+const quorate = await entriesOf(process.env.OTHER_VERSION, ['embed'], { embed });
 /** An application that embeds a whole node, and calls it with its own client. */
-const { db, node } = await embed();
+const { db, node } = await quorate.embed();
 
 const calls = {
   leads: () => Promise.resolve(node.status.role === 'leader'),

@@ -88,7 +88,8 @@ abstract class CallingCluster<M extends Caller> extends Cluster<M> {
 export class EmbeddedCluster extends CallingCluster<CallingMember<EmbeddedCalls>> {
   readonly name = 'embedded';
 
-  static async start(parent: string): Promise<EmbeddedCluster> {
+  /** @param checkout the built package of another version, which the applications embed */
+  static async start(parent: string, checkout?: string): Promise<EmbeddedCluster> {
     const dir = await mkdtemp(join(parent, 'embedded-'));
     const first = await freePorts(nodes);
     const list = ids.map((id, at) => `${id}=127.0.0.1:${first + at}`).join(',');
@@ -97,9 +98,12 @@ export class EmbeddedCluster extends CallingCluster<CallingMember<EmbeddedCalls>
         RAFT_NODE_ID: id,
         RAFT_VOLUME_DIR: join(dir, id),
         RAFT_INITIAL_MEMBERS: list,
+        ...(checkout !== undefined && { OTHER_VERSION: checkout }),
       }),
     );
-    return new EmbeddedCluster(dir, await Promise.all(members));
+    const cluster = new EmbeddedCluster(dir, await Promise.all(members));
+    cluster.checkout = checkout;
+    return cluster;
   }
 }
 

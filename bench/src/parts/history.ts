@@ -11,6 +11,7 @@ import { type Row, type Run, withRange } from '../part.js';
 import { median, ratio } from '../stats.js';
 
 const keys = 20_000;
+const wrong = value.toUpperCase();
 const maxUndoRatio = 2;
 const maxPauseMs = 20;
 
@@ -36,7 +37,7 @@ export async function history({ dir, rounds, progress }: Run): Promise<Row[]> {
   progress(`an import of ${keys} keys, and its undo`);
   await setEach(db, keys, value);
   const file = join(dir, 'wrong.jsonl');
-  const lineOf = (at: number) => JSON.stringify({ key: keyOf(at), value: value.toUpperCase() });
+  const lineOf = (at: number) => JSON.stringify({ key: keyOf(at), value: wrong, encoding: 'utf8' });
   await writeFile(file, Array.from({ length: keys }, (_, at) => lineOf(at)).join('\n'));
   for (let round = 0; round < rounds; round++) {
     const from = (await lastIndex()) + 1;

@@ -1,3 +1,4 @@
+import { EmbeddedCluster } from '../clusters/in-process.js';
 import { QuorateCluster } from '../clusters/quorate.js';
 import { type Row, type Run, whole, withRange } from '../part.js';
 import { median } from '../stats.js';
@@ -6,9 +7,11 @@ import { type HttpFigure, loadRow, measureRounds, roundsOfEachLoad } from './htt
 /** Compares Quorate's loads of the part `http` with those of another version, in short rounds. */
 export async function versions(run: Run): Promise<Row[]> {
   if (run.beside === undefined) return [{ name: 'skipped', value: 'it needs --beside' }];
-  const starts = [undefined, run.beside].map(
-    (checkout) => () => QuorateCluster.start(run.dir, undefined, { checkout }),
-  );
+  const checkouts = [undefined, run.beside];
+  const starts = [
+    ...checkouts.map((checkout) => () => QuorateCluster.start(run.dir, undefined, { checkout })),
+    ...checkouts.map((checkout) => () => EmbeddedCluster.start(run.dir, checkout)),
+  ];
   return versionRows(await measureRounds({ ...run, seconds: 1 }, starts, [1, 8, 256]));
 }
 

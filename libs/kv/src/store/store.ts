@@ -8,7 +8,7 @@ import type { Refusal } from './kv-result.js';
 import { evictionsFeature, Leases } from './leases.js';
 import { PrefixLimits } from './limits/prefix-limits.js';
 import { Locks, type StoreEffects } from './locks.js';
-import { sortKeyOf } from './memory/key-record.js';
+import { type RecordPlace, sortKeyOf } from './memory/key-record.js';
 import { type Quota, reserveFeature } from './quota.js';
 import type { StoreRecord } from './store-records.js';
 import type { StoredBytes } from './stored-bytes.js';
@@ -116,9 +116,10 @@ export class Store {
    * @param lifetime replaces the key's TTL and lease; null keeps them. The caller has checked the lease.
    */
   set(key: string, value: StoredBytes, lifetime: Lifetime | null, index: number): boolean {
-    this.#record(key, lifetime ?? {});
     const bytesBefore = this.keys.bytes;
-    const stored = this.keys.write(key, value, index);
+    const stored = this.keys.write(key, value, index, (former) =>
+      this.#record(key, lifetime ?? {}, former),
+    );
     const existed = stored.version > 1;
     let added = this.keys.bytes - bytesBefore + (existed ? 0 : KEY_OVERHEAD);
     if (lifetime !== null) {
@@ -138,7 +139,7 @@ export class Store {
 
   /** Returns whether the key existed. */
   remove(key: string, type: 'remove' | 'expire'): boolean {
-    this.#record(key, type);
+    this.#record(key, type, this.keys.recordOf(key));
     const bytesBefore = this.keys.bytes;
     if (!this.keys.delete(key)) return false;
     const cleared = this.#clearLifetime(key);
@@ -154,7 +155,7 @@ export class Store {
    * client could see the values in between.
    */
   commit(outcomes: ReadonlyMap<string, KeyOutcome>, writes: readonly (() => void)[]): void {
-    for (const [key, outcome] of outcomes) this.#record(key, outcome);
+    for (const [key, outcome] of outcomes) this.#record(key, outcome, this.keys.recordOf(key));
     this.#isInTransaction = true;
     for (const write of writes) write();
     this.#isInTransaction = false;
@@ -200,12 +201,11 @@ export class Store {
   }
 
   /**
-   * Adds a change to the history, before it is made. A value with a TTL or a lease is left out: it
+   * Adds a change to the history, before the key's lifetime changes. A value with a TTL or a lease is left out: it
    * must neither outlive its end, nor return without one.
    */
-  #record(key: string, outcome: KeyOutcome): void {
+  #record(key: string, outcome: KeyOutcome, record: RecordPlace | undefined): void {
     if (this.#isInTransaction) return;
-    const record = this.keys.recordOf(key);
     // A deadline that has passed is already gone.
     const isKept = record !== undefined && outcome !== 'expire' && !this.#expires(key);
     const former = isKept ? record : sortKeyOf(key);

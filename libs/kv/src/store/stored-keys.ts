@@ -9,6 +9,7 @@ import {
   readOrigin,
   readSortKey,
   recordEnd,
+  type RecordPlace,
   sortKeyOf,
   valueStart,
   writeRecord,
@@ -88,18 +89,19 @@ export class KeysView {
 
   /** The records as a snapshot has them. They are the store's own memory, so copy each in the same turn. */
   *records(): Generator<Buffer, void, undefined> {
-    for (const address of this.index.from('')) yield this.#recordAt(address);
+    for (const address of this.index.from('')) {
+      const buffer = this.buffers.at(address);
+      yield buffer.subarray(offsetOf(address), recordEnd(buffer, offsetOf(address)));
+    }
   }
 
-  /** One of the `records`. It is valid until the next write. */
-  recordOf(key: string): Buffer | undefined {
-    const address = this.index.get(sortKeyOf(key));
-    return address === undefined ? undefined : this.#recordAt(address);
+  recordOf(key: string): RecordPlace | undefined {
+    return this.placeOf(this.index.get(sortKeyOf(key)));
   }
 
-  #recordAt(address: Address): Buffer {
-    const buffer = this.buffers.at(address);
-    return buffer.subarray(offsetOf(address), recordEnd(buffer, offsetOf(address)));
+  protected placeOf(address: Address | undefined): RecordPlace | undefined {
+    if (address === undefined) return undefined;
+    return { buffer: this.buffers.at(address), at: offsetOf(address) };
   }
 
   protected storedAt(address: Address): StoredValue {
@@ -177,13 +179,23 @@ export class StoredKeys extends KeysView {
     return this.#listeners.add(listener, selection);
   }
 
-  /** Stores a copy of the value of the entry at `index`. */
-  write(key: string, value: StoredBytes, index: number): StoredValue {
+  /**
+   * Stores a copy of the value of the entry at `index`.
+   * @param onWrite gets the key's former record, which saves the caller a second lookup
+   */
+  write(
+    key: string,
+    value: StoredBytes,
+    index: number,
+    onWrite?: (former: RecordPlace | undefined) => void,
+  ): StoredValue {
     this.#announce(key);
     const sortKey = sortKeyOf(key);
     const address = this.#allocate(HEADER_BYTES + sortKey.length + value.length);
     const old = this.index.set(sortKey, address);
-    const before = old === undefined ? undefined : readOrigin(this.buffers.at(old), offsetOf(old));
+    const former = this.placeOf(old);
+    onWrite?.(former);
+    const before = former && readOrigin(former.buffer, former.at);
     writeRecord(this.buffers.at(address), offsetOf(address), sortKey, value, {
       index,
       createdIndex: before?.createdIndex ?? index,

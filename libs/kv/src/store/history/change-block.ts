@@ -5,6 +5,7 @@ import {
   readKey,
   readOrigin,
   recordEnd,
+  type RecordPlace,
   type SortKey,
   valueStart,
   writeRecord,
@@ -34,10 +35,11 @@ export type ChangeHead = ChangePlace & Lifetime & Pick<KeyChange, 'time' | 'type
 export type PastChange = ChangeHead & { readonly key: string; readonly former: StoredValue | null };
 
 /** The key's record before the change, or only the key if there is no value to keep. */
-export type Former = Buffer | SortKey;
+export type Former = RecordPlace | SortKey;
 
 export function changeBytes(former: Former): number {
-  return CHANGE_BYTES + former.length + (typeof former === 'string' ? HEADER_BYTES : 0);
+  if (typeof former === 'string') return CHANGE_BYTES + HEADER_BYTES + former.length;
+  return CHANGE_BYTES + recordEnd(former.buffer, former.at) - former.at;
 }
 
 /** Consecutive changes in one buffer, outside of the JavaScript heap. `at` is a change's offset. */
@@ -60,8 +62,9 @@ export class ChangeBlock {
     buffer.writeUIntLE(lease ?? ttlMs ?? 0, at + 16, 6);
     buffer[at + 22] = types.indexOf(type);
     buffer[at + 23] = lease === undefined ? (ttlMs === undefined ? 0 : WITH_TTL) : WITH_LEASE;
-    if (typeof former === 'string') writeRecord(buffer, at + CHANGE_BYTES, former, '', noOrigin);
-    else buffer.set(former, at + CHANGE_BYTES);
+    const record = at + CHANGE_BYTES;
+    if (typeof former === 'string') writeRecord(buffer, record, former, '', noOrigin);
+    else former.buffer.copy(buffer, record, former.at, recordEnd(former.buffer, former.at));
     this.#end += changeBytes(former);
     this.lastIndex = index;
   }

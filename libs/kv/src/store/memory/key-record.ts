@@ -15,6 +15,12 @@ export interface Origin {
   readonly version: number;
 }
 
+/** A record in the store's own memory. It is valid until the next write. */
+export interface RecordPlace {
+  readonly buffer: Buffer;
+  readonly at: number;
+}
+
 /** A key with one character for each of its UTF-8 bytes, so that `<` gives the order of the bytes. */
 export type SortKey = string;
 

@@ -422,15 +422,19 @@ function startByName(id: string, options: Start = {}, resolves = () => true) {
 }
 
 it.each(['recovered', 'restored'])(
-  'a second %s node yields to the first one if both were added by another name',
+  'a second %s node yields to the first one at once if both were added by another name',
   async (how) => {
     await replaceTwice(how);
     const first = await startByName('n1');
     await expectServes(first, 'after');
-    const second = await startByName('n2', { foundingWaitMs: 3000 });
-    await expect
-      .poll(() => second.node.unreadiness, { timeout: 50_000 })
-      .toContain(first.node.status.clusterId);
+    const clock = new FakeClock();
+    const second = await startByName('n2', { clock });
+    const { clusterId } = first.node.status;
+    const notes = () => readFileSync(join(folder, 'new-n2', 'notes.json'), 'utf8');
+    await expect.poll(notes, { timeout: 50_000 }).toContain(clusterId);
+    await clock.pass(5000);
+    expect(second.node.unreadiness).toContain(clusterId);
+    await closeOn(clock, second.node);
     await expectServes(first, 'after', 'next');
   },
 );

@@ -5,6 +5,8 @@ import type { SimNode } from './world/sim-node.js';
 
 /** Longer than the wait of a recovered node, and than an election on a slow disk. */
 const stepMs = 10_000;
+/** A result may also need a start, which takes up to a step on a slow disk with many segments. */
+const resultMs = 2 * stepMs;
 /** How long a result must last: several election timeouts and rounds of probes. */
 const settleMs = 4000;
 /** A restart after this time is within the wait of a recovered node. */
@@ -155,7 +157,7 @@ export class TakeoverTrial {
   /** The result must come about, and must hold again after `lastsMs`. */
   private async expect(result: string, holds: () => boolean, lastsMs = settleMs): Promise<void> {
     const { cluster } = this.context;
-    await cluster.wait(stepMs, holds);
+    await cluster.wait(resultMs, holds);
     await cluster.wait(lastsMs);
     if (!holds()) cluster.world.journal.violate(rules.oneServes, `expected that ${result}`);
   }

@@ -94,5 +94,8 @@
     <QueueWarning hasQueue={findKey(input, isQueueKey) !== null} />
     {#each input.warnings as warning (warning)}<p class="warning" role="status">{warning}</p>{/each}
   {/if}
-  <p class="note">Keys with the same names are overwritten. This cannot be undone.</p>
+  <p class="note">
+    Keys with the same names are overwritten. Only values that the history still has can be
+    restored.
+  </p>
 </JobDialog>

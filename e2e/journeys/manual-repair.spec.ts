@@ -50,6 +50,16 @@ function stepsOn(page: Page) {
   };
 }
 
+/** The page and its server may not know the latest change of the cluster yet. */
+function compareUntil(page: Page, text: string | RegExp): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  return expect(async () => {
+    await dialog.getByRole('button', { name: 'Compare again' }).click();
+    await dialog.getByRole('table').waitFor();
+    expect(await dialog.textContent()).toMatch(text);
+  }).toPass();
+}
+
 test('the steps of How to repair outlast their dialog, and end with one healthy cluster and all keys', async ({
   page,
 }) => {
@@ -145,7 +155,7 @@ test('the steps of How to repair outlast their dialog, and end with one healthy 
   for (const key of keys) await expect.poll(() => cluster.get('n1', key)).toBe(key);
   await dashboard.goTo('nodes');
   await page.getByRole('button', { name: 'Compare replicas' }).click();
-  await expect(dialog).toContainText(/is equal on (n\d, ){4}n\d\./);
+  await compareUntil(page, /is equal on (n\d, ){4}n\d\./);
 });
 
 test('Compare replicas names a paused or partitioned member, and its commands repair a difference', async ({
@@ -157,30 +167,23 @@ test('Compare replicas names a paused or partitioned member, and its commands re
   const click = (name: string) => page.getByRole('button', { name }).click();
   const act = (action: 'start' | 'stop', ...ids: string[]) =>
     Promise.all(ids.map((id) => cluster.act(id, action)));
-  /** The page may not know the latest change of the cluster yet. */
-  const compareUntil = (text: string) =>
-    expect(async () => {
-      await click('Compare again');
-      await dialog.getByRole('table').waitFor();
-      expect(await dialog.textContent()).toContain(text);
-    }).toPass();
   await dashboard.open();
   await dashboard.expectHealthy();
   const [leader, follower] = [await dashboard.leader(), await dashboard.follower()];
   await dashboard.goTo('nodes');
   await click('Compare replicas');
-  await compareUntil('is equal on n1, n2, n3.');
+  await compareUntil(page, 'is equal on n1, n2, n3.');
 
   await cluster.act(follower, 'pause');
   await dashboard.expectHealth('at-risk');
-  await compareUntil('It is paused.');
+  await compareUntil(page, 'It is paused.');
   await cluster.act(follower, 'resume');
   await dashboard.expectHealthy();
   const others = ['n1', 'n2', 'n3'].filter((id) => id !== follower);
   for (const id of others) await cluster.fault(id, follower, { type: 'cut' });
   await dashboard.expectHealth('at-risk');
   await expect.poll(async () => (await cluster.set(leader, 'apple', 'red')).ok).toBe(true);
-  await compareUntil(`It is partitioned from ${others.join(' and ')}`);
+  await compareUntil(page, `It is partitioned from ${others.join(' and ')}`);
   for (const id of others) await cluster.request(id, 'DELETE', '/faults');
 
   // The store is deterministic, so only the response can differ.
@@ -191,7 +194,7 @@ test('Compare replicas names a paused or partitioned member, and its commands re
     await route.fulfill({ response, json: { ...json, hash } });
   });
   async function keepStateOf(ids: string) {
-    await compareUntil('Show how to keep the state of n3');
+    await compareUntil(page, 'Show how to keep the state of n3');
     await click(`Show how to keep the state of ${ids}`);
     await dialog.getByRole('listitem').first().waitFor();
     await dialog.getByRole('button', { name: 'Close' }).click();

@@ -121,16 +121,21 @@ test.each([
   expect(textAfter(0)).toBe(healthy);
 });
 
-test('a new member is dialled directly only if the dashboard server has not listed it within three seconds', () => {
+test('each time that a member joins, it is dialled directly only if it stays unlisted for three seconds', () => {
   const { textAfter, sockets } = openPage();
   const info = { pid: 1, version: '', startedAt: 0, dataDir: '', maxNodes: 9, origins: [] };
   sockets[0]!.emit('supervisor', info);
-  const withN4 = leading('n1', { members: [...three, member('n4')] });
-  textAfter(0, withN4);
-  textAfter(2_999, withN4);
-  const before = sockets.length;
-  textAfter(1, withN4);
-  expect(sockets.length).toBe(before + 1);
+  textAfter(0);
+  for (const configurationIndex of [20, 30]) {
+    const withN4 = leading('n1', { members: [...three, member('n4')], configurationIndex });
+    const before = sockets.length;
+    textAfter(0, withN4);
+    textAfter(2_999, withN4);
+    expect(sockets.length).toBe(before);
+    textAfter(1, withN4);
+    expect(sockets.length).toBe(before + 1);
+    textAfter(0, leading('n1', { configurationIndex: configurationIndex + 1 }));
+  }
 });
 
 test('while a stopped cluster starts again, the status reports no lost quorum and no missing node', () => {

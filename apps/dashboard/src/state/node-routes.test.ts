@@ -10,24 +10,31 @@ test('a page reaches the nodes directly if its supervisor has no proxy', () => {
   const routes = new NodeRoutes(page);
   routes.supervisorIs({});
   routes.listed(list);
-  expect(routes.urlOf(node)).toBe('http://localhost:8000');
+  expect(routes.addressOf(node, 0)?.url).toBe('http://localhost:8000');
 });
 
 test('a page reaches listed nodes through the supervisor, even if they accept its origin', () => {
   const routes = new NodeRoutes(page);
   routes.supervisorIs({ origins: [page.origin] });
   routes.listed(list);
-  expect(routes.urlOf(node)).toBe('http://localhost:9000/nodes/n1');
-  expect(routes.urlOf({ ...node, id: 'n2' })).toBe('http://localhost:8000');
+  expect(routes.addressOf(node, 0)?.url).toBe('http://localhost:9000/nodes/n1');
   routes.listed({ processes: [], elsewhere: [{ ...node, id: 'n2' }] });
-  expect(routes.urlOf({ ...node, id: 'n2' })).toBe('http://localhost:9000/nodes/n2');
+  expect(routes.addressOf({ ...node, id: 'n2' }, 0)?.url).toBe('http://localhost:9000/nodes/n2');
 });
 
 test('a page reaches a member that was joined by hand through the supervisor', () => {
   const routes = new NodeRoutes(page);
   routes.supervisorIs({ origins: [] });
   routes.listed({ processes: [], joined: [node] });
-  expect(routes.urlOf(node)).toBe('http://localhost:9000/nodes/n1');
+  expect(routes.addressOf(node, 0)?.url).toBe('http://localhost:9000/nodes/n1');
+});
+
+test('a new member gets no request at its own address while the supervisor may still list it', () => {
+  const routes = new NodeRoutes(page);
+  routes.supervisorIs({ origins: [] });
+  routes.shown([node], 0);
+  expect(routes.addressOf(node, 2_999)).toBeNull();
+  expect(routes.addressOf(node, 3_000)).toEqual(node);
 });
 
 test('behind a reverse proxy, the addresses begin with the folder of the page', () => {
@@ -36,7 +43,7 @@ test('behind a reverse proxy, the addresses begin with the folder of the page', 
   routes.supervisorIs({ origins: ['http://localhost:8080'] });
   routes.listed(list);
   expect(routes.folder).toBe('https://ops.example/quorate');
-  expect(routes.urlOf(node)).toBe('https://ops.example/quorate/nodes/n1');
+  expect(routes.addressOf(node, 0)?.url).toBe('https://ops.example/quorate/nodes/n1');
 });
 
 test('a node that calls itself localhost is on the machine that the page came from', () => {

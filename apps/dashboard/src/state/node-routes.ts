@@ -22,7 +22,7 @@ export class NodeRoutes {
   #hasProxy = false;
   /** The nodes to which the supervisor passes requests on. */
   #passedOn: ReadonlySet<string> = new Set();
-  readonly #firstSeenAt = new Map<string, number>();
+  #unlistedSince: ReadonlyMap<string, number> = new Map();
 
   constructor(private readonly page: PageAddress) {
     this.folder = page.origin + page.pathname.replace(/\/[^/]*$/, '');
@@ -36,16 +36,26 @@ export class NodeRoutes {
     this.#passedOn = new Set([...processes, ...elsewhere, ...joined].map(({ id }) => id));
   }
 
-  /** Whether the supervisor may be about to list a new member. Until then, a direct socket could be rejected, with needless advice. */
-  awaitsListing(id: string, now: number): boolean {
-    const firstSeenAt = this.#firstSeenAt.getOrInsert(id, now);
-    return this.#hasProxy && !this.#passedOn.has(id) && now - firstSeenAt < listedWithinMs;
+  /** Call this with all nodes of the page, so that a member that joins again counts as new. */
+  shown(nodes: readonly Address[], now: number): void {
+    const unlisted = nodes.filter(({ id }) => !this.#passedOn.has(id));
+    const known = this.#unlistedSince;
+    this.#unlistedSince = new Map(unlisted.map(({ id }) => [id, known.get(id) ?? now]));
   }
 
-  /** @param url the address that the node reports */
-  urlOf({ id, url }: Address): string {
-    if (!this.#hasProxy || !this.#passedOn.has(id)) return reachableUrl(url, this.page.hostname);
-    return `${this.folder}/nodes/${encodeURIComponent(id)}`;
+  /**
+   * null while the supervisor may be about to list a new member. That member would reject a direct
+   * socket or request, and the page would report a fault that does not exist.
+   * @param url the address that the node reports
+   */
+  addressOf({ id, url }: Address, now: number): Address | null {
+    if (this.#hasProxy) {
+      if (this.#passedOn.has(id)) {
+        return { id, url: `${this.folder}/nodes/${encodeURIComponent(id)}` };
+      }
+      if (now - (this.#unlistedSince.get(id) ?? now) < listedWithinMs) return null;
+    }
+    return { id, url: reachableUrl(url, this.page.hostname) };
   }
 }
 

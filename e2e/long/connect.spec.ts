@@ -130,7 +130,8 @@ test('a load balancer is not taken for one of the nodes behind it', async ({ pag
   const port = await freePorts(1);
   const dashboard = new Dashboard(page, `http://127.0.0.1:${port}`);
   const options = [`--connect=${balancer.url}`, `--port=${port}`];
-  await page.goto(await loginLinkOf(start([supervisor, ...options], { QUORATE_TOKEN: reader })));
+  await logIn(page, await loginLinkOf(start([supervisor, ...options], { QUORATE_TOKEN: reader })));
+  await dashboard.open();
   for (let load = 0; load < 3; load += 1) {
     await page.reload();
     await expect(dashboard.banner.getByTitle('3 of 3 nodes connected')).toBeVisible();

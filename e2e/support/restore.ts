@@ -16,6 +16,8 @@ export async function restore(cluster: Cluster): Promise<void> {
   await Promise.all(founders.map((id) => cluster.act(id, 'start')));
   for (const id of founders) await cluster.request(id, 'DELETE', '/faults');
   const added = processes.map(({ id }) => id).filter((id) => !founders.includes(id));
+  // A partition of the added nodes could prevent the quorum for their removal. They may be stopped.
+  await Promise.allSettled(added.map((id) => cluster.request(id, 'DELETE', '/faults')));
   for (const id of added) await removeNode(cluster, id);
   await cluster.until('the three founders to agree on a leader', () => agrees(cluster));
   await removeKeys(cluster);

@@ -67,9 +67,12 @@ export class Cluster<Node extends ClusterNode> implements AsyncDisposable {
     await this.settled(nodes);
   }
 
-  /** Waits until every node is a voter and all agree on a leader, and returns the leader. */
+  /**
+   * Waits until every node is a voter and all agree on a leader that has applied its log.
+   * Returns the leader.
+   */
   async settled(nodes: readonly Node[] = this.nodes): Promise<Node> {
-    return until('all agree on a leader', async () => {
+    const chosen = await until('all agree on a leader', async () => {
       const all = await Promise.all(nodes.map((node) => node.status()));
       const leader = all.find((status) => status.role === 'leader');
       const agreed = all.every(
@@ -77,8 +80,14 @@ export class Cluster<Node extends ClusterNode> implements AsyncDisposable {
           theirs?.id === leader?.id &&
           members.some((member) => member.id === id && member.role === 'voter'),
       );
-      return agreed ? nodes.find((node) => node.id === leader?.id) : null;
+      return agreed ? leader : null;
     });
+    const leader = nodes.find((node) => node.id === chosen.id)!;
+    // A promotion and an election both show in the status before their entries are committed.
+    await until(`${leader.id} has applied its log`, async () => {
+      return (await leader.status()).appliedIndex >= chosen.lastIndex;
+    });
+    return leader;
   }
 
   async makeLeader(leader: Node, members: readonly Node[] = this.nodes): Promise<void> {

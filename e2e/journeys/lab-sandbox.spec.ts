@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import config from '../playwright.config.js';
-import { check, editor, verdict } from '../support/pages/lab.js';
+import { check, editor, replaceCode, verdict } from '../support/pages/lab.js';
 import { button } from '../support/pages/lessons.js';
 import { expect, test } from '../support/test.js';
 
@@ -70,7 +70,7 @@ test('code reaches no server, and none of the page’s storage', async ({ page, 
 });
 
 test('code that never ends can be cancelled, and is stopped otherwise', async ({ page }) => {
-  await editor(page).fill('const f = (n) => n && f(n - 1) + f(n - 1); f(99);');
+  await replaceCode(editor(page), 'const f = (n) => n && f(n - 1) + f(n - 1); f(99);');
   await button(page, 'Check').click();
   await expect(page.locator('iframe')).toHaveCount(1);
   await button(page, 'Cancel').click();
@@ -89,7 +89,7 @@ test('the page survives code that fills its memory, shows a message, and keeps t
   const opened = page.waitForEvent('popup');
   const labWindow = await page.evaluateHandle(() => window.open(location.href));
   const lab = await opened;
-  await editor(lab).fill('const kept = []; for (;;) kept.push(new Array(1e6).fill(0.5));');
+  await replaceCode(editor(lab), 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0.5));');
   await Promise.all([lab.waitForEvent('crash'), button(lab, 'Check').dispatchEvent('click')]);
   await expect
     .poll(() => labWindow.evaluate((other) => other?.document.body.innerText))

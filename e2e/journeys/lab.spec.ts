@@ -2,7 +2,7 @@ import { gzipSync } from 'node:zlib';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { pageTest as test } from '../support/page-test.js';
-import { board, check, editor, shownAnswer, verdict } from '../support/pages/lab.js';
+import { board, check, editor, replaceCode, shownAnswer, verdict } from '../support/pages/lab.js';
 import { button } from '../support/pages/lessons.js';
 import { StaticServer } from '../support/static-server.js';
 
@@ -308,7 +308,7 @@ test('an editor follows what another tab saves, unless it shows a link', async (
   await linked.goto(linkTo({ codes: { persist: '// theirs' } }));
   for (const tab of [page, other]) await tab.goto(`${server.url}?lab=persist`);
   for (const tab of [page, linked]) await expect(editor(tab)).toBeVisible();
-  await editor(other).clear();
+  await replaceCode(editor(other), '');
   await editor(other).pressSequentially('// work in the other tab');
   await expect(editor(page)).toHaveText('// work in the other tab');
   await editor(page).press('End');
@@ -369,14 +369,14 @@ test('a link shows its code and its run, and leaves the visitor’s own code alo
   await button(page, 'Copy link').click();
   await expect(page.getByText('The link is copied.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  await editor(page).fill('// mine');
+  await replaceCode(editor(page), '// mine');
   await page.goto(link);
   await page.reload();
   await expect(editor(page)).toContainText('// <b>theirs</b>');
   await expect(page.getByText('The link says: “Unsafe”.')).toBeVisible();
   await button(page, 'Harmful call').click();
   await expect(board(page)).toContainText('persist');
-  await editor(page).fill('// changed');
+  await replaceCode(editor(page), '// changed');
   await button(page, 'Show my own code').click();
   await expect(editor(page)).toHaveText('// mine');
   await page.goBack();
@@ -400,7 +400,7 @@ test('edits to the code of a link survive a reload, another exercise and another
 
   await page.goto(linkTo({ codes: { persist: '// second' } }));
   await expect(editor(page)).toHaveText('// second');
-  await editor(page).fill('// also edited');
+  await replaceCode(editor(page), '// also edited');
   await page.goto(copy);
   await expect(editor(page)).toContainText('// edited');
   await page.goto(`${server.url}?lab=persist&copy=unknown`);
@@ -419,15 +419,15 @@ test('a link offers each copy that its edits have made, and no other link does',
   }
   await open(link, '// original');
   await expect(offers).toHaveCount(0);
-  await editor(page).fill('// first');
-  await editor(page).fill('// first edit');
+  await replaceCode(editor(page), '// first');
+  await replaceCode(editor(page), '// first edit');
 
   await open(link, '// original');
   await button(page, 'Show my edits').click();
   await expect(editor(page)).toHaveText('// first edit');
   await page.goBack();
   await expect(editor(page)).toHaveText('// original');
-  await editor(page).fill('// second edit');
+  await replaceCode(editor(page), '// second edit');
 
   for (const [at, code] of ['// first edit', '// second edit'].entries()) {
     await open(link, '// original');
@@ -452,13 +452,15 @@ test('a link of 0.7 to the last exercise replays its run, and gets the solution 
   await check(page);
   await expect(verdict(page)).toContainText('An earlier failing run still fails.');
 
-  await codeOf('appendEntries').clear();
-  await codeOf('appendEntries').fill(`function appendEntries({ currentTerm, log }, request) {
+  await replaceCode(
+    codeOf('appendEntries'),
+    `function appendEntries({ currentTerm, log }, request) {
     const { term, prevLogIndex, prevLogTerm, entries } = request;
     if (term < currentTerm || log[prevLogIndex]?.term !== prevLogTerm) return false;
     if (entries.every((entry) => log[entry.index]?.term === entry.term)) return log;
     return log.slice(0, prevLogIndex + 1).concat(entries);
-  }`);
+  }`,
+  );
   await check(page);
   await expect(verdict(page)).toContainText('Agrees with figure 2');
 });

@@ -59,13 +59,15 @@ const procedures: Record<string, (replicas: Replicas, host: Host) => Promise<voi
     await Promise.all([n2.kill(), n3.kill()]);
     await n1.unready('n1 knows no leader');
     await n3.shell(`cp -r ${n3.volume} image`);
-    for (const replica of [n2, n3]) replica.start();
+    // Without n2, the write needs n3. So n1 sees that n3 has stored more than the image holds.
+    n3.start();
     await n3.write('b', 'later');
 
     await n3.kill();
     await n3.empty();
     await n3.shell(`cp -r image/. ${n3.volume}`);
     await n3.start().printed('this volume was rolled back');
+    n2.start();
     await n3.has('b', 'later');
 
     await n3.kill();

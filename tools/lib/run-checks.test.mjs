@@ -24,6 +24,14 @@ test('the checks after a failure still run, and the run fails with a list of all
   assert.match(stdout, /✓ true 3.*✓ true 4\n\nFailed:\n✗ false 1\n✗ false 2\n$/s);
 });
 
+test('the list of failures repeats the end of each one’s output, and nothing of other checks', () => {
+  const { stdout } = runChecks(["sh -c 'seq 5000; false'", 'echo later']);
+  const [before, list] = stdout.split('Failed:');
+  assert.match(before, /^1\n2\n.*^later$/ms);
+  assert.match(list, /^\n✗ sh .*\n4999\n5000\n$/s);
+  assert.doesNotMatch(list, /^(1000|later)$/m);
+});
+
 test('a run fails if a check leaves a file behind', () => {
   const { status, stdout } = runChecks(['touch "$TMPDIR/quorate-forgotten"']);
   assert.equal(status, 1);

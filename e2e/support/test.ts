@@ -1,12 +1,13 @@
 import { Cluster } from './cluster.js';
 import { Dashboard } from './dashboard.js';
 import { pageTest } from './page-test.js';
+import { ClusterPage } from './pages/cluster.js';
 import { restore } from './restore.js';
 
 interface Fixtures {
   /** A cluster of three node processes, healthy and without keys when the test starts. */
   cluster: Cluster;
-  /** The open dashboard of the cluster. */
+  /** The open dashboard, to which all nodes report. It would not list an earlier write. */
   dashboard: Dashboard;
 }
 
@@ -35,6 +36,7 @@ export const test = pageTest.extend<Fixtures, WorkerFixtures>({
   dashboard: async ({ page, cluster }, use) => {
     const dashboard = new Dashboard(page, cluster.url);
     await dashboard.open();
+    await new ClusterPage(page).expectReports('n1', 'n2', 'n3');
     await use(dashboard);
   },
 });

@@ -1,4 +1,5 @@
 import { createServer } from 'node:http';
+import type { Page } from '@playwright/test';
 import { freePorts, listenOnFreePort, Program } from '@quorate/test-kit';
 import { hostName } from '../support/cluster.js';
 import { Dashboard } from '../support/dashboard.js';
@@ -29,6 +30,14 @@ const test = ownClusterTest.extend<{ openOnly: OpenOnly }>({
     for (const browser of browsers) await browser.close();
   },
 });
+
+/** Navigates as the page would. A script that did so could end before Playwright has its result. */
+async function followLink(page: Page, url: string): Promise<void> {
+  await page.evaluate((href) => {
+    document.body.append(Object.assign(document.createElement('a'), { href, text: 'Follow me' }));
+  }, url);
+  await page.getByRole('link', { name: 'Follow me' }).press('Enter');
+}
 
 for (const [where, host] of [
   ['through a single forwarded port', 'localhost'],
@@ -69,7 +78,7 @@ for (const [where, host] of [
     await page.getByRole('link', { name: 'Metrics of n1 in Prometheus format' }).click();
     await expect((await opened).locator('body')).toContainText('# TYPE');
 
-    await page.evaluate(() => location.assign('nodes/n1/docs'));
+    await followLink(page, 'nodes/n1/docs');
     await expect(page.getByText('Join a node to the cluster').first()).toBeVisible();
   });
 }
@@ -95,6 +104,7 @@ test('with --connect under a host name, the dashboard reads and writes, but anot
   const { page } = dashboard;
   await page.goto(`http://${otherSite}`);
   server.close();
+  const set = `http://${hostName}:${port}/nodes/n1/set?key=colour&value=red`;
   await page.evaluate(async (url) => {
     const headers = { 'quorate-page': 'on' };
     await Promise.allSettled([
@@ -102,8 +112,8 @@ test('with --connect under a host name, the dashboard reads and writes, but anot
       fetch(url, { headers, mode: 'no-cors' }),
       Object.assign(new Image(), { src: url }).decode(),
     ]);
-    location.href = url;
-  }, `http://${hostName}:${port}/nodes/n1/set?key=colour&value=red`);
+  }, set);
+  await followLink(page, set);
   await expect(page.locator('body')).toContainText('may not change anything');
   expect(await cluster.get('n1', 'colour')).toBe('blue');
 });

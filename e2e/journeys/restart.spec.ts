@@ -48,13 +48,21 @@ test('an open page shows a restart of the local cluster, and a later kill, at th
     }, name);
   }
 
+  /** Waits until a node has led for this long, and returns it. A busy machine may replace one. */
+  function leaderFor(seconds: number): Promise<string> {
+    return cluster.until(`a node has led for ${seconds} s`, async () => {
+      const leader = await dashboard.leader();
+      const title = await bars(`${leader} leads`).last().getAttribute('title');
+      return Number(/(\d+) s$/.exec(title!)?.[1]) >= seconds && leader;
+    });
+  }
+
   await dashboard.goTo('cluster?lanes=open');
   await dashboard.expectHealthy();
-  const first = await dashboard.leader();
+  // The longer the first processes have run, the more easily their times are taken for later ones.
+  const first = await leaderFor(10);
   await expect(events).toContainText(`${first} leads term`);
   await expect(events).not.toContainText('features');
-  // The longer the first processes have run, the more easily their times are taken for later ones.
-  await expect(bars(`${first} leads`)).toHaveAccessibleName(/for \d\d s$/);
 
   const stop = await timed(() => cluster.end());
   await dashboard.expectHealth('disconnected');
@@ -79,8 +87,7 @@ test('an open page shows a restart of the local cluster, and a later kill, at th
     expectDuring((await timesInTimeline(`${id} is down`)).to, start);
   }
 
-  const second = await dashboard.leader();
-  await expect(bars(`${second} leads`).last()).toHaveAccessibleName(/for ([3-9]|\d\d) s$/);
+  const second = await leaderFor(3);
   const kill = await timed(() => cluster.act(second, 'kill'));
   const third = await dashboard.leaderAfter(second);
   expectDuring(await timeInEvents(new RegExp(`${second} was killed; ${third} elected`)), kill);

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { button, choose, stop } from '../support/pages/lessons.js';
+import { button, choose, panel, stop } from '../support/pages/lessons.js';
 import { expect, test } from '../support/test.js';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -41,7 +41,7 @@ test('each step of a lesson can be translated, and leaves no text behind', async
     await choose(page, step);
   }
   await button(page, 'Lessons').click();
-  await expect(page.getByRole('heading', { name: 'Lessons', exact: true })).toBeVisible();
+  await expect(panel(page).getByRole('heading', { level: 2 })).toHaveText('Lessons');
 });
 
 test("a puzzle's goal and an exercise's task can be translated, but not the code", async ({
